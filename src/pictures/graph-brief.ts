@@ -18,7 +18,7 @@ export function layoutBriefly(graph: StateGraph, engine: LayoutEngine, lines: Gr
 }
 
 /** `P(1), P(2) at read` or `P(1).seen, P(2).seen = 0` */
-const OF_MEMBERS = /^((?:\w+\(\w+\)(?:\.\w+)?(?:, )?)+) (?:=|at) (.*)$/;
+const OF_MEMBERS = /^((?:\w+\(\w+\)(?:\.\w+)?(?:, )?)+) (?:at|(?<=\.\w+ )=) (.*)$/;
 const OWNER = /(\w+)\((\w+)\)(?:\.(\w+))?/g;
 /** The shape and the colour of a box show these. */
 const MARK = /^(initial|end|✗ .*)$/;

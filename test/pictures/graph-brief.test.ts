@@ -14,6 +14,7 @@ it("names each value of a state from afar, in the order of the members", () => {
 
 it.each([
   ["no process", ["x = 0", "a, b = 1", "c = 2"]],
+  ["the value of a call", ["Len(queue) = 2"]],
   ["two processes", ["Put(1) at a", "Get(1) at b"]],
   ["a local that one member lacks", ["P(1), P(2) at a", "P(2).t = 1"]],
   ["a value on two lines", ["P(1) at a", "P(1).t = [1,", "  2]"]],
