@@ -73,6 +73,7 @@ it.each([
   ["a counter", "n' = n + 1 /\\ UNCHANGED log", true],
   ["a counter that wraps", "n' = (n + 1) % 50 /\\ UNCHANGED log", false],
   ["a log that doubles after 30 steps", "n' = n + 1 /\\ log' = IF n > 30 THEN log \\o log ELSE log", false],
+  ["a log that holds itself twice", "n' = n + 1 /\\ log' = IF n > 15 THEN <<log, log>> ELSE log", false],
 ])("the long run judges a TLA+ module with %s", async (_, next, seemsEndless) => {
   const { schedule } = Agenda.prototype;
   const spy = vi.spyOn(Agenda.prototype, "schedule").mockImplementation(function (this: Agenda, rows) {

@@ -1,3 +1,4 @@
+import { OutOfWork, withinUnits } from "../../base/meter.js";
 import type { CompiledModel } from "../../engine/abi/abi.js";
 import { noNodes } from "../../engine/abi/stored-layout.js";
 import type { Datum } from "../../engine/datum.js";
@@ -24,6 +25,9 @@ const SAMPLE_SIZE = 24;
 
 /** The first states of a run, in which a pump is sought. */
 const PUMP_STATES = 200;
+
+/** The most parts of a measured state of TLA+. Values share parts, so a cheap step can double their number. */
+const MAX_PARTS = 1 << 17;
 
 /** A bounded variable can by chance gain this much more in the second half of a run than in the first. */
 const MAX_STEADY_GAIN = 1.25;
@@ -96,8 +100,8 @@ export function* surveyRuns<S>(
         beginnings.push(Array.from({ length: Math.min(draws, PUMP_STATES) }, next));
       }
     } catch (error) {
-      if (walker === undefined) throw error;
-      walker.recoverFrom(error);
+      if (walker === undefined && !(error instanceof OutOfWork)) throw error;
+      walker?.recoverFrom(error);
     }
     yield undefined;
   }
@@ -134,10 +138,11 @@ export function valuesOfWalker<S>(
   compiled: CompiledModel | undefined,
 ): () => readonly Datum[] {
   const storage = compiled?.storage?.();
-  return () =>
+  const read = () =>
     walker && storage
       ? storage.values(walker.wordsOf(), { ...noNodes, words: (node) => walker.wordsOfNode(node) })
       : engine.values(interpreted.state);
+  return () => withinUnits(MAX_PARTS, read);
 }
 
 /** Returns the variables that go up and down below one size in all runs, as a mailbox with few messages does. */

@@ -1,3 +1,4 @@
+import { spendUnit } from "../../base/meter.js";
 import type { Datum } from "../../engine/datum.js";
 import { force } from "./enumerate.js";
 import { domainOf, functionFrom, tupleLength, tupleOf, valueAt, valuesOf } from "./functions.js";
@@ -10,6 +11,7 @@ import { ValueError } from "./value-error.js";
 
 /** Converts a value to plain data. An infinite set becomes a name such as `Nat`, which does not convert back. */
 export function toDatum(h: Heap, given: Value): Datum {
+  spendUnit();
   const value = force(h, given);
   if (!isExplicit(h, value)) return { variant: show(h, value) };
   switch (kindOf(h, value)) {
