@@ -1,3 +1,4 @@
+import { spendUnit } from "../../base/meter.js";
 import {
   apply,
   domainOf,
@@ -72,6 +73,7 @@ export function arrangements(operator: string, items: readonly Value[], build: (
   requireRoom(operator, count);
   const results: Value[] = [];
   const extend = (order: Value[], rest: readonly Value[]): void => {
+    spendUnit();
     if (rest.length === 0) results.push(build(order));
     for (const item of rest) {
       const others = rest.filter((other) => other !== item);

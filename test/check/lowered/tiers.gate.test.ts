@@ -101,6 +101,13 @@ describe("a search that is not unrolled", () => {
     expect((await move(letters())).engine).toContain("does not support this test");
   });
 
+  test("makes no table of an operator with huge results", async () => {
+    vi.stubEnv("EVERYSTEP_OFF", "interning");
+    onAttempt = () => {};
+    const moved = await move(letters("n > 0 \\/ Permutations(1..(IF n = 1 THEN 9 ELSE 2)) # {}"));
+    expect(moved.engine).toContain("does not support `Permutations` of such large values");
+  });
+
   test("reports the obstacle to interned code", async () => {
     expect((await move(letters('ToString(n) # ""'))).engine).toContain("does not support `ToString` (M.tla:6)");
   });

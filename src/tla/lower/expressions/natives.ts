@@ -1,4 +1,6 @@
+import { OutOfWork, withinUnits } from "../../../base/meter.js";
 import { present } from "../../../base/present.js";
+import { unlessThrown } from "../../../base/unless-thrown.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import { part, type TermOf } from "../../evaluate/index.js";
 import { isLazy as staysLazy } from "../../evaluate/sets.js";
@@ -14,6 +16,9 @@ import { boolean, NOTHING, type Symbolic } from "../values/symbolic.js";
 import type { Frame } from "./frame.js";
 import { withValues } from "./keys.js";
 import { folded } from "./sets.js";
+
+/** The units of base/meter.ts for one row of a table. `Permutations` of nine values takes seconds. */
+const UNITS_OF_ROW = 1 << 17;
 
 function operator({ expr: { parameters, body }, scope }: TermOf<"lambda">, frame: Frame): Operator {
   return (...values) => storable(frame.run, frame.value({ expr: body, scope: withValues(scope, parameters, values) }));
@@ -53,9 +58,11 @@ export function native(term: TermOf<"native">, frame: Frame): Symbolic {
   // It shows an interval by its bounds, and a symbolic set does not tell whether it is one.
   if (key === "TLC!ToString" && staysLazy(part(term, present(args[0])), frame.context))
     throw new Unsupported("`ToString` of a set", span);
-  return watched(
-    folded(values, frame, compute) ??
-      OPERATIONS[key]?.(run, ...values) ??
-      tabulated(run, values, (...operands) => force(run.heap, compute(...operands))),
-  );
+  const row = (...operands: Value[]): Value => {
+    const evaluate = (): Value => force(run.heap, compute(...operands));
+    const result = unlessThrown([OutOfWork], () => withinUnits(UNITS_OF_ROW, evaluate));
+    if (result === undefined) throw new Unsupported(`\`${name}\` of such large values`, span);
+    return result;
+  };
+  return watched(folded(values, frame, compute) ?? OPERATIONS[key]?.(run, ...values) ?? tabulated(run, values, row));
 }
