@@ -94,9 +94,9 @@ export function suggestionHint(written: string, known: Iterable<string>): Hint |
 }
 
 /** Joins items: "a", "a and b", "a, b and c". */
-export function joinList(items: readonly string[]): string {
+export function joinList(items: readonly string[], last = "and"): string {
   if (items.length < 2) return items.join("");
-  return `${items.slice(0, -1).join(", ")} and ${items[items.length - 1]}`;
+  return `${items.slice(0, -1).join(", ")} ${last} ${items[items.length - 1]}`;
 }
 
 /** Joins names or pieces of code, each in backquotes. */

@@ -1,16 +1,13 @@
 import { present } from "../base/present.js";
-import type { Span } from "../base/source.js";
 import type { Engine, Refused } from "../engine/engine.js";
 import { NO_PLACE, type Slowdown, WIDE_STEP } from "../engine/note.js";
-import type { Outline } from "../engine/outline.js";
+import { excerptOf, type Outline } from "../engine/outline.js";
 import type { WideStep } from "../engine/search-counters.js";
 import type { InternalOptions } from "./options.js";
 import type { PreparedCheck } from "./prepare.js";
 import type { SearchPlan } from "./run-search.js";
 import type { StartedSearch } from "./search.js";
 import { DISABLED } from "./symmetry-reduction.js";
-
-const MAX_QUOTED = 60;
 
 /** Reports what a search lacks from its start. */
 export function reportLosses<S>(check: PreparedCheck<S>, plan: SearchPlan<S>, started: StartedSearch<S>): void {
@@ -54,11 +51,6 @@ export function describeWideStep<S>(
 }
 
 export function interpreterFor({ construct, span }: Refused, model: Outline): Slowdown {
-  const cause = span === undefined ? construct : `${construct}, in \`${quote(span, model)}\`,`;
+  const cause = span === undefined ? construct : `${construct}, in \`${excerptOf(span, model)}\`,`;
   return { name: "interpreter", message: `${cause} needs the slow reference interpreter, with one worker`, span };
-}
-
-function quote(span: Span, { source }: Outline): string {
-  const text = source.slice(span).replace(/\s+/g, " ");
-  return text.length > MAX_QUOTED ? `${text.slice(0, MAX_QUOTED)}…` : text;
 }

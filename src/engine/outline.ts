@@ -139,7 +139,7 @@ export function writtenName({ name, copyOf }: LabelOutline): string {
 const MAX_TEXT_LENGTH = 60;
 
 /** Returns the beginning of a piece of the spec's text, on one line. */
-export function excerptOf(span: Span, { source }: Outline): string {
+export function excerptOf(span: Span, { source }: Pick<Outline, "source">): string {
   const text = source.slice(span).replaceAll(/\s+/g, " ");
   return text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH)}…` : text;
 }

@@ -1,6 +1,8 @@
 import type { Cut } from "../engine/cut.js";
 import { sanitize } from "./printable-text.js";
 
+export { joinList as joinWords } from "../base/diagnostic.js";
+
 /** `1,234,567` */
 export function groupDigits(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ",");
@@ -9,12 +11,6 @@ export function groupDigits(count: number): string {
 /** `1 state`, `2 states`, `0 states` */
 export function pluralize(count: number, noun: string): string {
   return `${groupDigits(count)} ${noun}${count === 1 ? "" : "s"}`;
-}
-
-/** `a`, `a and b`, `a, b and c` */
-export function joinWords(words: readonly string[], last = "and"): string {
-  if (words.length < 2) return words.join("");
-  return `${words.slice(0, -1).join(", ")} ${last} ${words.at(-1)}`;
 }
 
 /** Formats a duration: `42 ms`, `1.25 s`, `12.3 s`, `3 min 05 s`, `2 h 07 min`. */

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import type { Span } from "../../base/source.js";
 import type { Binder, Definition, Expr, ExprNode, Instance, Name } from "../core.js";
 import { bindersOf, childrenOf } from "../expressions.js";
@@ -326,13 +327,10 @@ export class Levels {
 
   /** True if a module has no variable and only constant definitions. Anything may then replace its constants. */
   #isConstant(module: Module): boolean {
-    const known = this.#constantModules.get(module);
-    if (known !== undefined) return known;
-    const isConstant =
-      module.declarations.every(({ kind }) => kind === "constant") &&
-      this.#ownDefinitions(module).every((each) => this.#summaryOf(each).level === Level.constant);
-    this.#constantModules.set(module, isConstant);
-    return isConstant;
+    return cached(this.#constantModules, module, () => {
+      if (module.declarations.some(({ kind }) => kind !== "constant")) return false;
+      return this.#ownDefinitions(module).every((each) => this.#summaryOf(each).level === Level.constant);
+    });
   }
 
   #ownDefinitions(module: Module): readonly Definition[] {

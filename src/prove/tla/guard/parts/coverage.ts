@@ -1,4 +1,5 @@
 import { isInside, type Source, type Span } from "../../../../base/source.js";
+import { excerptOf } from "../../../../engine/outline.js";
 import type { TranslatedPart } from "../../translate/parts/parts.js";
 import type { Finding } from "./cases.js";
 import type { PlannedSize } from "./sizes.js";
@@ -8,7 +9,6 @@ export type Result = Extract<Finding, string>;
 export type Results = ReadonlyMap<TranslatedPart, Result>;
 
 const MAX_NAMED = 3;
-const MAX_QUOTED = 60;
 
 /** Tracks what the comparison of parts has not covered. */
 export class PartCoverage {
@@ -65,9 +65,7 @@ export class PartCoverage {
 export function quote(table: Source, inTable: Span): string {
   const { source, span } = table.locate(inTable);
   const { line, column } = source.position(span.start);
-  const text = source.slice(span).replace(/\s+/g, " ");
-  const quoted = text.length > MAX_QUOTED ? `${text.slice(0, MAX_QUOTED)}…` : text;
-  return `\`${quoted}\` (${source.name.split(/[\\/]/).at(-1)}:${line}:${column})`;
+  return `\`${excerptOf(span, { source })}\` (${source.name.split(/[\\/]/).at(-1)}:${line}:${column})`;
 }
 
 /** A set is covered by its value, or by membership in it. */
