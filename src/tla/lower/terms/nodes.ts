@@ -1,3 +1,4 @@
+import { cached } from "../../../base/cached.js";
 import { TOO_LARGE, Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Arithmetic } from "../../../typed/ir/expressions.js";
 
@@ -66,12 +67,7 @@ NEVER.negation = ALWAYS;
 const literals = new Map<number, Node>();
 
 export function literal(number: number): Node {
-  let node = literals.get(number);
-  if (node === undefined) {
-    node = new Node(undefined, -3 - literals.size, "literal", [], number + 0, number + 0);
-    literals.set(number, node);
-  }
-  return node;
+  return cached(literals, number, () => new Node(undefined, -3 - literals.size, "literal", [], number + 0, number + 0));
 }
 
 export function isLiteral(node: Node): boolean {

@@ -1,3 +1,4 @@
+import { cached } from "../../../base/cached.js";
 import { withoutError } from "../../evaluate/context.js";
 import { type Heap, kindOf, type Value } from "../../values/index.js";
 import {
@@ -45,12 +46,9 @@ export class Run {
   }
 
   constant(value: Value): Constant {
-    let constant = this.#constants.get(value);
-    if (constant === undefined) {
-      constant = { form: "constant", kind: kindOf(this.heap, value), value, members: undefined, table: undefined };
-      this.#constants.set(value, constant);
-    }
-    return constant;
+    return cached(this.#constants, value, (): Constant => {
+      return { form: "constant", kind: kindOf(this.heap, value), value, members: undefined, table: undefined };
+    });
   }
 
   /** Runs code of the evaluator. Its error is a failure. */
