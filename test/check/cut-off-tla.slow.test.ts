@@ -62,6 +62,20 @@ describe("runs after a cut-off of TLA+", () => {
     expect([status, walks?.endWithin]).toEqual(["incomplete", 25]);
   });
 
+  it("see a counter that can repeat, beside a large table", async () => {
+    const body = String.raw`VARIABLES table, n, phase, noise, done
+      Init == table = [i \in 1..370 |-> [j \in 1..370 |-> FALSE]] /\ n = 0 /\ phase = 0 /\ noise = 0 /\ done = FALSE
+      Begin == phase < 8 /\ phase' = phase + 1 /\ UNCHANGED <<n, done>> /\ \E v \in 0..5 : noise' = 6 * noise + v
+      Retry == phase = 8 /\ n' = n + 1 /\ done' \in BOOLEAN /\ UNCHANGED <<phase, noise>>
+      Next == ~done /\ UNCHANGED table /\ (Begin \/ Retry)
+      Blank == ~table[1][1]
+      Early == phase < 9`;
+    const model = tlaModel(body, "CONSTRAINT Blank INVARIANT Early CHECK_DEADLOCK FALSE");
+    const result = await checkThenWalk(model, LIMIT);
+    expect(result.walks?.runs).toBeGreaterThan(0);
+    expect([result.walks?.endWithin, listGrowing(result)]).toEqual([undefined, "n"]);
+  });
+
   it.each(["INVARIANT Small", "INVARIANT Type"])("print nothing: %s", async (entries) => {
     const lines: string[] = [];
     const model = tlaModel(deep("n \\notin {1, 20} \\/ PrintT(n)"), entries, (line) => lines.push(line));

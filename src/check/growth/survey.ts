@@ -1,4 +1,4 @@
-import { OutOfWork, withinUnits } from "../../base/meter.js";
+import { meter, OutOfWork, withinUnits } from "../../base/meter.js";
 import type { CompiledModel } from "../../engine/abi/abi.js";
 import { noNodes } from "../../engine/abi/stored-layout.js";
 import type { Datum } from "../../engine/datum.js";
@@ -26,7 +26,7 @@ const SAMPLE_SIZE = 24;
 /** The first states of a run, in which a pump is sought. */
 const PUMP_STATES = 200;
 
-/** The most parts of a measured state of TLA+. Values share parts, so a cheap step can double their number. */
+/** A state of TLA+ may have twice the parts of the first, and these. A cheap step can double shared parts. */
 const MAX_PARTS = 1 << 17;
 
 /** A bounded variable can by chance gain this much more in the second half of a run than in the first. */
@@ -142,7 +142,13 @@ export function valuesOfWalker<S>(
     walker && storage
       ? storage.values(walker.wordsOf(), { ...noNodes, words: (node) => walker.wordsOfNode(node) })
       : engine.values(interpreted.state);
-  return () => withinUnits(MAX_PARTS, read);
+  let limit: number | undefined;
+  return () => {
+    const { spent } = meter;
+    const values = withinUnits(limit ?? Infinity, read);
+    limit ??= 2 * (meter.spent - spent) + MAX_PARTS;
+    return values;
+  };
 }
 
 /** Returns the variables that go up and down below one size in all runs, as a mailbox with few messages does. */
