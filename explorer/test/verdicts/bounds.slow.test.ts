@@ -18,7 +18,10 @@ describe.skipIf(chromium === undefined)("a check that does not end", () => {
     await page.getByRole("button", { name: "Check within bounds" }).click({ timeout: 120_000 });
     await expectText(page, "body").toContain("Within bounds: no violation in any run with");
     await page.getByRole("button", { name: "Cancel" }).click();
-    await expectText(page, ".verdict.warn").toContain("No violation of Behind and no deadlock in any run with at most");
+    // Which rung is the last depends on the clock. One whose bound on messages cuts nothing does not name it.
+    await expectText(page, ".verdict.warn").toMatch(
+      /No violation of Behind and no deadlock in any run with (at most \d+ messages? in flight and )?the numbers in wire at most \d+/,
+    );
     await expectText(page, ".verdict.warn").toContain("Other runs may have a bug.");
   });
 });
