@@ -50,6 +50,8 @@ test.each([
   ["the least element of a large union", "", LARGE_UNION, "INIT Init NEXT Next INVARIANT Even"],
 ])("%s", async (_, forced, body, config) => {
   vi.stubEnv("EVERYSTEP_FORCE", forced);
+  // On a slow machine, the clock would move the search to other code.
+  vi.stubEnv("EVERYSTEP_OFF", "lowering");
   if (forced !== "") requireShortcuts([forced === "scratch" ? "scratch heap" : "dropped values"]);
   if (config.startsWith("SPECIFICATION")) requireShortcuts(["step log"]);
   const { claims, engine } = await check(modelOf(moduleOf(body, `${config} CHECK_DEADLOCK FALSE`)), diskIfForced());
