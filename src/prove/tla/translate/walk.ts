@@ -52,8 +52,6 @@ const free = new WeakMap<Code, ReadonlySet<string>>();
 
 /** Returns the ids that a tree uses and does not bind, also those of functions, variants and types. */
 export function freeNames(code: Code): ReadonlySet<string> {
-  const known = free.get(code);
-  if (known !== undefined) return known;
   return bottomUp(code, free, (node) => {
     const names = new Set<string>();
     const add = (child: Code, bound?: readonly string[]): Code => {
