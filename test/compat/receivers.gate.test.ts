@@ -14,3 +14,13 @@ process P { take: receive c from post  n := c }`);
   ];
   expect(model?.receivers).toEqual([{ channel: "post", process: "Two", isByKey: false, readers }]);
 });
+
+it("`Model.receivers` keeps its readers if an action is narrated as a process", () => {
+  const { model } = compile(`spec S
+channel post of bool
+process P { take: receive _ from post }
+action Take { receive _ from post }
+narration { Take by "P" }`);
+  const readers = [{ lane: "P" }, { lane: "P", variables: [] }];
+  expect(model?.receivers).toEqual([{ channel: "post", process: "P", isByKey: false, readers }]);
+});

@@ -13,7 +13,8 @@ export function withReceivers<M extends Model>(model: M): M {
   const receivers = allReceivers.flatMap(({ readers, ...entry }) => {
     const owner = model.processes.find(({ name }) => readers.every(({ lane }) => lane === name));
     const isOwn = owner?.parameter ? entry.isByKey : owner && readers.every(({ key }) => key?.length === 0);
-    if (isOwn && owner?.labels.every(({ by }) => by === undefined)) return entry;
+    const hasAction = readersOf(entry.channel, { ...model, processes: [] }).length > 0;
+    if (isOwn && !hasAction && owner?.labels.every(({ by }) => by === undefined)) return entry;
     const isFixed = !readers.some(({ varies }) => varies);
     return isFixed ? { ...entry, isByKey: false, readers: readersOf(entry.channel, model, true) } : [];
   });
