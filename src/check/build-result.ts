@@ -5,13 +5,14 @@ import { FEW_ORDERS } from "../engine/history.js";
 import { dataFilesMember, languageMember } from "../engine/outline.js";
 import type { SymmetryUsed } from "../engine/reduction.js";
 import type { Searched, UnforcedCheck } from "../engine/remarks/doubt.js";
-import type { CheckResult, Cut, EngineUsed, FaultResult } from "../engine/result.js";
+import type { Gap } from "../engine/remarks/gap.js";
+import type { CheckResult, ClaimResult, Cut, EngineUsed, FaultResult } from "../engine/result.js";
 import type { PathState } from "../search/path.js";
 import { withDoubtsOnSearch } from "./ask-doubts.js";
 import { withAssumed } from "./outcome/assumed.js";
 import { claimResults } from "./outcome/claim-outcome.js";
 import { pathToFault } from "./outcome/confirm.js";
-import { coverageOf, statusOf } from "./outcome/grant-holds.js";
+import { coverageOf, gapsOfSearch, statusOf } from "./outcome/grant-holds.js";
 import type { SearchResult } from "./outcome/search-result.js";
 import { faultResult, traceOf } from "./outcome/trace.js";
 import type { FailureChoices } from "./point-of-no-return.js";
@@ -43,14 +44,11 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
   const path = (id: number | undefined): readonly PathState<S>[] => (id === undefined ? [] : search.path(id));
   const result: CheckResult = {
     ...headOf(engine),
-    status: statusOf(
-      claims,
-      verdicts.hasFailed || context.temporal.faults.length > 0,
-      coverageOf(engine.model, search),
-    ),
+    status: statusOf(claims, verdicts.hasFailed || context.temporal.faults.length > 0, coverageOf(engine, search)),
     exact: search.counters.end === "exhausted",
     counts: { states, initial, steps, depth, outside },
     cut: context.cut,
+    ...gapsMember(gapsOfSearch(engine, search), claims),
     ...(isCutAmongInitial(search) && { isCutAmongInitial: true }),
     unexplored,
     seconds: context.seconds,
@@ -78,6 +76,13 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
   };
   const searched = searchedBy(engine, search, context);
   return withAssumed(withDoubtsOnSearch(result, searched), engine, searched.counters.arms ?? []);
+}
+
+/** Leaves out the gaps whose claims have failed, or are not selected. */
+function gapsMember(all: readonly Gap[], claims: readonly ClaimResult[]): Pick<CheckResult, "gaps"> {
+  const open = claims.filter(({ status }) => status === "undecided").map(({ name }) => name);
+  const gaps = all.filter((gap) => gap.claims?.some((name) => open.includes(name)) ?? true);
+  return gaps.length === 0 ? {} : { gaps };
 }
 
 export function describeFaults<S>(engine: Engine<S>, search: SearchResult<S>): FaultResult[] {

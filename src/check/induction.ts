@@ -63,7 +63,7 @@ export async function checkInductiveSteps<S>(
     const isInductive = kind === "inductive invariant" || (kind === "invariant" && options.induct !== undefined);
     if (!isInductive || !selected.includes(index) || !hasNoViolation(index, engine, search)) continue;
     if (cut !== undefined || !isFinished(search) || search.counters.states === 0) {
-      outcomes.set(index, undecidedOutcome(engine.model, search));
+      outcomes.set(index, undecidedOutcome(engine, search));
       continue;
     }
     const found = await checkInductiveStep(index, engine, search, options, progress);
@@ -134,7 +134,7 @@ async function checkInductiveStep<S>(
   if (found !== undefined) return { outcome: outcomeOfCounterexample(claim, engine, search, found, result), isStopped };
   if (!result.complete || samples !== undefined)
     return { outcome: { status: "undecided", reason: whyUndecided(result, ended), induction: result }, isStopped };
-  const base = coverageOf(engine.model, search);
+  const base = coverageOf(engine, search, claimOf(claim, engine.model).name);
   const stronger = await proveWithFewerConstraints(claim, base.assumed, engine, options, onSlice);
   const { satisfying, steps } = stronger?.induction ?? induction;
   const granted = grantHolds({

@@ -9,6 +9,7 @@ import type { Language } from "./language.js";
 import type { Slowdown } from "./note.js";
 import type { Outline } from "./outline.js";
 import type { Permutation } from "./permutations.js";
+import type { Gap } from "./remarks/gap.js";
 import type { CheckResult, Explanation, TraceState, TraceStep, TraceVariable, Wait } from "./result.js";
 import type { SearchCounters } from "./search-counters.js";
 import type { ActionCode, Listing, StepCode } from "./step-code.js";
@@ -65,6 +66,8 @@ export interface Engine<S> {
   /** Defined if the states of `system` are the representatives of this symmetry. */
   readonly reducedBy?: Symmetry<S> | undefined;
   readonly counters: Counters;
+  /** Returns what a complete search with these `Counters.arms` leaves undecided. */
+  gaps?(arms: ArmSet): readonly Gap[];
   /** Returns the channels whose `max` made a `send` wait in the search with these `Counters.arms`. */
   fullMailboxes?(arms: ArmSet): readonly FullMailbox[];
   /** Returns what identifies the spec in a checkpoint. Default: all texts of the source, and the constants. */

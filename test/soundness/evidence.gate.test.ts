@@ -11,6 +11,7 @@ const complete: Coverage = {
   isComplete: true,
   assumed: [],
   reductions: [],
+  gaps: [],
 };
 
 test.each<[Partial<Coverage>, string]>([

@@ -1,5 +1,6 @@
 import { grantHolds, statusOfClaims } from "../../check/outcome/grant-holds.js";
 import { type AnyRemark, isOfForm, listRemarks, type Remark } from "../../engine/remark.js";
+import { gapsOf } from "../../engine/remarks/gap.js";
 import { joinRemarks, listNew } from "../../engine/remarks/join.js";
 import type { CheckResult, ClaimResult, Renumbering } from "../../engine/result.js";
 import type { Renumbered } from "./trial.js";
@@ -13,7 +14,15 @@ export function joinClaims(first: CheckResult, { variant, found, growing }: Renu
   const cutting = first.constraints.map(({ name }) => name);
   return first.claims.map((claim, position) => {
     const isPreserved = position === 0 || variant.claims.includes(position - 1);
-    const granted = grantHolds({ of: "renumbering", found, position, isPreserved, isEndless: growing.length > 0 });
+    const gaps = gapsOf(claim.name, first.gaps);
+    const granted = grantHolds({
+      of: "renumbering",
+      found,
+      position,
+      isPreserved,
+      isEndless: growing.length > 0,
+      gaps,
+    });
     if (!isOpen(claim) || granted.status !== "holds") return claim;
     const { isUnrefutedInside, ...open } = claim;
     const decided = claim.status === "undecided" ? { ...open, ...granted, reason: undefined } : claim;

@@ -50,7 +50,7 @@ function deadlockOutcome<S>(engine: Engine<S>, search: SearchResult<S>): Outcome
   if (engine.model.isDeadlockAllowed) return { status: "not selected" };
   const found = search.verdicts.deadlock;
   if (found === undefined)
-    return outcomeWithoutViolation(engine.model, search, search.verdicts.isUnevaluable("deadlock"));
+    return search.verdicts.isUnevaluable("deadlock") ? UNEVALUABLE : outcomeWithoutViolation(engine, search);
   const path = confirmedPath(engine.system, search, found, (state) => confirmDeadlock(engine.system, state));
   return { status: "fails", ...deadlockTrace(engine, path) };
 }
@@ -67,7 +67,7 @@ function outcomeOf<S>(claim: ClaimOutline, index: number, engine: Engine<S>, sea
       return invariantOutcome(index, engine, search);
     case "inductive invariant":
       return hasNoViolation(index, engine, search)
-        ? undecidedOutcome(engine.model, search)
+        ? undecidedOutcome(engine, search)
         : invariantOutcome(index, engine, search);
     case "reachable":
       return reachableOutcome(index, engine, search);
@@ -77,7 +77,7 @@ function outcomeOf<S>(claim: ClaimOutline, index: number, engine: Engine<S>, sea
     case "always possible":
     case "refines":
     case "step refines":
-      return undecidedOutcome(engine.model, search);
+      return undecidedOutcome(engine, search);
   }
 }
 
@@ -85,8 +85,10 @@ function invariantOutcome<S>(claim: number, engine: Engine<S>, search: SearchRes
   const index = engine.invariants.indexOf(claim);
   const found = search.verdicts.violations[index];
   const { model, system } = engine;
-  if (found === undefined)
-    return outcomeWithoutViolation(model, search, search.verdicts.isUnevaluable({ kind: "invariant", index }));
+  if (found === undefined) {
+    const isUnevaluable = search.verdicts.isUnevaluable({ kind: "invariant", index });
+    return isUnevaluable ? UNEVALUABLE : outcomeWithoutViolation(engine, search, claim);
+  }
   const path = confirmedPath(system, search, found, (state) =>
     confirmTruth(false, system.invariant(index, state), `the violation of ${claimOf(claim, model).name}`),
   );
@@ -98,7 +100,7 @@ function stepInvariantOutcome<S>(claim: number, engine: Engine<S>, search: Searc
   const found = search.verdicts.violatingSteps[index];
   if (found === undefined) {
     const isUnevaluable = search.verdicts.isUnevaluable({ kind: "step invariant", index });
-    return outcomeWithoutViolation(engine.model, search, isUnevaluable);
+    return isUnevaluable ? UNEVALUABLE : outcomeWithoutViolation(engine, search, claim);
   }
   const toSource = confirmedPath(engine.system, search, found.from, (state) => confirmInside(engine.system, state));
   const path = pathOfStep(engine, toSource, found.branch);
@@ -120,8 +122,8 @@ export function claimOf(index: number, model: Outline): ClaimOutline {
 }
 
 /** Returns the outcome of a claim whose check after the search did not take place. */
-export function undecidedOutcome<S>(model: Outline, search: SearchResult<S>): Outcome {
-  const { reason } = outcomeWithoutViolation(model, search, false);
+export function undecidedOutcome<S>(engine: Engine<S>, search: SearchResult<S>): Outcome {
+  const { reason } = outcomeWithoutViolation(engine, search);
   return { status: "undecided", reason: reason ?? "the check was stopped before it was decided" };
 }
 
@@ -135,11 +137,8 @@ function reachableOutcome<S>(claim: number, engine: Engine<S>, search: SearchRes
     );
     return witnessOutcome(claim, engine, path);
   }
-  const nowhere = outcomeWithoutViolation(
-    engine.model,
-    search,
-    search.verdicts.isUnevaluable({ kind: "reachable", index }),
-  );
+  if (search.verdicts.isUnevaluable({ kind: "reachable", index })) return UNEVALUABLE;
+  const nowhere = outcomeWithoutViolation(engine, search, claim);
   return nowhere.status === "undecided" ? nowhere : { ...nowhere, status: "fails" };
 }
 
@@ -153,9 +152,10 @@ function explainedTrace<S>(claim: number, engine: Engine<S>, path: readonly Path
   return { trace: traceOf(engine, path), why: engine.explain(claim, present(path.at(-1)).state) };
 }
 
-function outcomeWithoutViolation<S>(model: Outline, search: SearchResult<S>, isUnevaluable: boolean): Outcome {
-  if (isUnevaluable) return { status: "undecided", reason: "its evaluation ended in an error" };
+const UNEVALUABLE: Outcome = { status: "undecided", reason: "its evaluation ended in an error" };
+
+function outcomeWithoutViolation<S>(engine: Engine<S>, search: SearchResult<S>, claim?: number): Outcome {
   if (search.counters.end === "violation")
     return { status: "undecided", reason: "the search stopped at the first violation" };
-  return grantHolds(coverageOf(model, search));
+  return grantHolds(coverageOf(engine, search, claim === undefined ? undefined : claimOf(claim, engine.model).name));
 }

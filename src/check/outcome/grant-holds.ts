@@ -1,5 +1,7 @@
+import type { Engine } from "../../engine/engine.js";
 import { isOverlap } from "../../engine/memory/buffers.js";
 import type { Outline } from "../../engine/outline.js";
+import { type Gap, gapsOf } from "../../engine/remarks/gap.js";
 import type { CheckResult, ClaimResult, Status, Trace } from "../../engine/result.js";
 import type { SearchResult } from "./search-result.js";
 
@@ -37,6 +39,8 @@ export interface Coverage {
   readonly assumed: readonly string[];
   /** The reductions that left out states. */
   readonly reductions: readonly { readonly name: string; readonly isVerified: boolean }[];
+  /** Those that concern the claim. */
+  readonly gaps: readonly Gap[];
 }
 
 /** The check of a variant that has an image of each behaviour. See docs/internals/stamps.md. */
@@ -49,6 +53,8 @@ interface Image {
   readonly isPreserved: boolean;
   /** True if the spec is shown to have infinitely many states. */
   readonly isEndless: boolean;
+  /** Those of the spec itself that concern the claim. */
+  readonly gaps: readonly Gap[];
 }
 
 /** A `reachable` needs only a trace of the spec itself. */
@@ -77,7 +83,7 @@ function findGap(evidence: Evidence): string | undefined {
   if (!evidence.hasInitialState) return `there is no initial state${constraints && ` inside ${constraints}`}`;
   const unverified = evidence.reductions.find(({ isVerified }) => !isVerified);
   if (unverified !== undefined) return `the ${unverified.name} reduction was not verified`;
-  return undefined;
+  return evidence.gaps[0]?.reason;
 }
 
 /** True if all behaviours inside the constraints were checked, and satisfy the claim. */
@@ -85,7 +91,8 @@ export function isUnrefutedInside(claim: ClaimResult): boolean {
   return isGranted(claim) || (claim.status === "undecided" && claim.isUnrefutedInside === true);
 }
 
-function findGapOfImage({ found, position, isPreserved, isEndless }: Image): string | undefined {
+function findGapOfImage({ found, position, isPreserved, isEndless, gaps }: Image): string | undefined {
+  if (gaps[0] !== undefined) return gaps[0].reason;
   if (!isPreserved) return "it needs the true numbers";
   if (!isEndless) return "the spec may be finite";
   // An error ends its branch, so the states behind it are missing.
@@ -93,8 +100,9 @@ function findGapOfImage({ found, position, isPreserved, isEndless }: Image): str
   return found.claims[position]?.status === "holds" ? undefined : "it does not hold after renumbering";
 }
 
-/** Returns what a search has covered. */
-export function coverageOf<S>(model: Outline, search: SearchResult<S>): Coverage {
+/** Returns what a search has covered of a claim. Without one, it is about deadlock and errors. */
+export function coverageOf<S>(engine: Engine<S>, search: SearchResult<S>, claim?: string): Coverage {
+  const { model } = engine;
   const { counters, symmetry } = search;
   const isVerified = symmetry?.obstacle === undefined && search.isSymmetryVerified === true;
   return {
@@ -105,7 +113,12 @@ export function coverageOf<S>(model: Outline, search: SearchResult<S>): Coverage
     hasOverlap: search.verdicts.faults.some(({ fault }) => isOverlap(fault)),
     assumed: cuttingConstraints(model, search),
     reductions: symmetry === undefined ? [] : [{ name: "symmetry", isVerified }],
+    gaps: gapsOf(claim, gapsOfSearch(engine, search)),
   };
+}
+
+export function gapsOfSearch<S>(engine: Engine<S>, search: SearchResult<S>): readonly Gap[] {
+  return engine.gaps?.((search.evaluations ?? engine.counters).arms ?? []) ?? [];
 }
 
 /** Returns the names of the constraints that exclude states. */

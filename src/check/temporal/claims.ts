@@ -163,7 +163,7 @@ export class TemporalClaims<S> implements Work {
     if (reason !== undefined) return { status: "undecided", reason };
     switch (this.#kind(claim)) {
       case "always possible":
-        return (yield* this.#checkAlwaysPossible(claim, within)) ?? this.#pass("states");
+        return (yield* this.#checkAlwaysPossible(claim, within)) ?? this.#pass(claim, "states");
       case "refines":
       case "step refines":
         return yield* this.#checkRefinement(claim);
@@ -180,7 +180,7 @@ export class TemporalClaims<S> implements Work {
     const assumed = check.mapping.falseAssumption;
     if (assumed !== undefined)
       return { status: "undecided", reason: `it assumes \`${assumed}\`, which is not true for these constants` };
-    if (!check.isFair) return this.#pass("states");
+    if (!check.isFair) return this.#pass(claim, "states");
     const fault = this.#faultOfFairness(claim);
     if (fault !== undefined) return fault;
     const { graph } = present(this.#source);
@@ -219,8 +219,8 @@ export class TemporalClaims<S> implements Work {
   /** If constraints exclude states, the claim is undecided: a behaviour outside them could violate it. */
   #passOnBehaviours(claim: number): Outcome {
     this.#unrefuted.push(claim);
-    const outcome = this.#pass(this.#semantics.staysInConstraints ? "states" : "behaviours");
-    if (isGranted(outcome) || !isGranted(this.#pass("states"))) return outcome;
+    const outcome = this.#pass(claim, this.#semantics.staysInConstraints ? "states" : "behaviours");
+    if (isGranted(outcome) || !isGranted(this.#pass(claim, "states"))) return outcome;
     const { chosen, claims } = this.#engine.model;
     const advice = chosen?.proofs?.some((each) => each.claim === claims[claim]?.name)
       ? ". The model expects a proof of it: use `prove`"
@@ -228,8 +228,8 @@ export class TemporalClaims<S> implements Work {
     return { ...outcome, reason: `${outcome.reason}${advice}` };
   }
 
-  #pass(of: Coverage["of"]): Outcome {
-    const searched = coverageOf(this.#engine.model, this.#search);
+  #pass(claim: number, of: Coverage["of"]): Outcome {
+    const searched = coverageOf(this.#engine, this.#search, claimOf(claim, this.#engine.model).name);
     const hasWholeGraph = this.cut === undefined && this.#source?.graph.isComplete !== false;
     return grantHolds({ ...searched, of, isComplete: searched.isComplete && hasWholeGraph });
   }

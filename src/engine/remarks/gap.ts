@@ -1,0 +1,19 @@
+/**
+ * A reason why even a complete search does not decide a claim: the input was not read as it is written, or the search
+ * has left out states that no bound excludes. `grantHolds` leaves such a claim undecided.
+ */
+export interface Gap {
+  /** The code of a warning or a remark, such as `W0116` or `random sample`. */
+  readonly code: string;
+  /** A clause without a full stop, with code in backquotes. */
+  readonly reason: string;
+  /** What to change. One or more sentences. */
+  readonly repair: string;
+  /** The names of the claims that it concerns. If it is missing: all claims, deadlock and errors. */
+  readonly claims?: readonly string[] | undefined;
+}
+
+/** Returns the gaps that concern a claim. Without a claim, returns those that concern the whole check. */
+export function gapsOf(claim: string | undefined, gaps: readonly Gap[] = []): readonly Gap[] {
+  return gaps.filter(({ claims }) => claims === undefined || (claim !== undefined && claims.includes(claim)));
+}
