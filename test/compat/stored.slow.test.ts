@@ -5,7 +5,7 @@ import { everystep, needs } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 import { folders, here, LATEST, read, testStoredFiles } from "./stored.js";
 
-needs("library", "declarations", "validators", "page");
+needs("library", "validators", "page");
 
 it("`step` opens a walk that a5797dd saved", () => {
   const options = { cwd: join(here, "a5797dd/specs"), input: "print 4710 + len(box[left])\n" };

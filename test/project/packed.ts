@@ -253,7 +253,8 @@ export function describePackage(clone: string, releases: readonly string[]): voi
 
       it("with those of Node, for all that the library exports", (context) => {
         needsPackage(context);
-        write("api.ts", readFileSync(join(root, "test/compat/c39dd7a/api.ts"), "utf8"));
+        const entries = ["everystep", "everystep/node", "everystep/tla", "everystep/testing"];
+        write("api.ts", entries.map((entry, at) => `export * as entry${at} from "${entry}";`).join("\n"));
         expect(errorsIn("api.ts", ["node"])).toEqual([]);
       });
     });
