@@ -89,6 +89,7 @@ const releases = [
   "182b76f8",
   "902c2683",
   "6cf72bf3",
+  "ce4a41b9",
 ];
 
 /** Today's words for the sentences that a link has stored. */

@@ -21,6 +21,7 @@ it("there is a release to compare with", () => {
       "182b76f8",
       "902c2683",
       "6cf72bf3",
+      "ce4a41b9",
     ]),
   );
 });
@@ -79,6 +80,21 @@ describe("the release 6cf72bf3", () => {
     ["events", ["text"], "--bounded=events=4,late=1"],
   ])("has a run %s that is shown as %j", (name, format, word) => {
     const { status, stdout } = everystep(["trace", join(here, `6cf72bf3/runs/${name}.run`), "--format", ...format]);
+    expect([status, stdout.includes(word)]).toEqual([0, true]);
+  });
+});
+
+describe("the release ce4a41b9", () => {
+  it.each([
+    ["hunt_find", ["text"], "search by rarity"],
+    ["hunt_find", ["csv", "--column", "4705 + Top"], ",4711"],
+    ["hunt_steps", ["scene"], "Alone is violated"],
+    ["hunt_nothing", ["text"], "the hunt found no violation"],
+    ["view_inexact", ["text"], "hides `pressed`"],
+    ["sample", ["text"], "`RandomElement`"],
+    ["prime", ["text"], "W0106"],
+  ])("has a run %s that is shown as %j", (name, format, word) => {
+    const { status, stdout } = everystep(["trace", join(here, `ce4a41b9/runs/${name}.run`), "--format", ...format]);
     expect([status, stdout.includes(word)]).toEqual([0, true]);
   });
 });

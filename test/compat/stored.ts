@@ -9,7 +9,7 @@ import { traceInProcess } from "./trace-in-process.js";
 /* Opens what each release has stored, with today's command and library: README.md says what a release's folder holds. */
 
 /** The gate opens the files of this release. */
-export const LATEST = "6cf72bf3";
+export const LATEST = "ce4a41b9";
 
 export const here = join(root, "test/compat");
 export const folders = readdirSync(here, { withFileTypes: true })
