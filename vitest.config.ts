@@ -14,7 +14,7 @@ const large = ["test/steps/{random,metamorphic}/*.test.ts", "test/project/corpus
 
 /** The built package, its threads and the extension. Each file has a process without flags, as a user has. */
 const built = [
-  "test/{cli,compat,project}/**/*.test.ts",
+  "test/{cli,project,stored}/**/*.test.ts",
   "test/{search,tla}/**/*workers.?(*.)test.ts",
   "editors/vscode/test/**/*.test.ts",
 ];

@@ -8,7 +8,7 @@ import { stepperOf } from "../worker/compile.js";
 import { findLinkedTrace, replayLink } from "../worker/walks.js";
 import { chromium, openBrowser, poll } from "./open-browser.js";
 
-const folder = new URL("../../test/compat/a5797dd/links/", import.meta.url);
+const folder = new URL("../../test/stored/a5797dd/links/", import.meta.url);
 
 /** Gives every object one more member, and reverses the order of its members. */
 function extended<T>(data: T): T {

@@ -257,7 +257,6 @@ describe("every folder", () => {
     const known = new Set(folders(source).map((path) => path.slice(4)));
     expect([...new Set(tested)].filter((folder) => !known.has(folder)).sort()).toEqual([
       "advice",
-      "compat",
       "project",
       "soundness",
       "soundness/sweeps",
@@ -274,6 +273,7 @@ describe("every folder", () => {
       "steps/procedures/random",
       "steps/random",
       "steps/stamps/random",
+      "stored",
       "tla/pluscal/interpreter",
       "tla/random",
       "tla/verdicts",

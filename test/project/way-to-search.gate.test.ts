@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { MappedInitialStates } from "../../src/check/temporal/mapped-initial-states.js";
-import { runInProcess } from "../compat/trace-in-process.js";
+import { runInProcess } from "../stored/trace-in-process.js";
 import { root } from "../support/command.js";
 
 it("docs/internals/README.md shows each call from the command to the search", async () => {

@@ -19,7 +19,7 @@ import { formatInduction } from "../../src/report/induction.js";
 import { formatStrictLines, strictStatusOfCheck } from "../../src/report/strict.js";
 import { plain } from "../../src/report/style.js";
 import { formatHeadline } from "../../src/report/verdict.js";
-import { runInProcess, traceInProcess } from "../compat/trace-in-process.js";
+import { runInProcess, traceInProcess } from "../stored/trace-in-process.js";
 import { temporaryFolder } from "../support/files.js";
 import { inventRemark, inventRemarks, STRICT_STATUSES } from "../support/invented-remarks.js";
 import { violations } from "../support/schema.js";

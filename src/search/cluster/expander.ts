@@ -47,7 +47,7 @@ const NO_STATE = -1;
 /**
  * Must change with all that `identity` does not show: the meaning of a layout, the representatives of orbits, the order
  * of TLA+ tokens, the numbers of arms, the state that stands for a view, and which states or verdicts a spec has.
- * test/compat/cluster.gate.test.ts notices most of these.
+ * test/stored/cluster.gate.test.ts notices most of these.
  */
 const RULES = 1;
 

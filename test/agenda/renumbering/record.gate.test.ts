@@ -189,7 +189,7 @@ describe("a check in slices", () => {
 
   it("gives the next variant its turn after one that no slice can finish", async () => {
     useCountingClock(1);
-    const slice = slicesOf(modelOf(textOf("test/compat/182b76f8/specs/diaries.steps")));
+    const slice = slicesOf(modelOf(textOf("test/stored/182b76f8/specs/diaries.steps")));
     expect((await slice(0.2)).renumberingAttempt?.variants).toEqual(["renumbering"]);
     expect((await slice(0.05)).renumberingAttempt?.variants).toEqual(["renumbering"]);
     expect((await slice(0.05)).renumberingAttempt?.variants).toEqual(["renumbering", "owners"]);

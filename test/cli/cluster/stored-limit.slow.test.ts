@@ -1,7 +1,7 @@
 import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { here, read } from "../../compat/stored.js";
+import { here, read } from "../../stored/stored.js";
 import { expectEnded, LONG_LEASE, resultOf, Site } from "./processes.js";
 import { isMissing, startQueue } from "./servers.js";
 

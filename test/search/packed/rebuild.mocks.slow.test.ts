@@ -100,7 +100,7 @@ async function survives(model: Model, options: CheckOptions, batches: number): P
   return true;
 }
 
-const files = projectFiles().filter((path) => /^(specs|examples|test\/specs|test\/compat)\/.*\.steps$/.test(path));
+const files = projectFiles().filter((path) => /^(specs|examples|test\/specs|test\/stored)\/.*\.steps$/.test(path));
 
 test("every spec", { timeout: 600_000 }, async () => {
   let survived = 0;

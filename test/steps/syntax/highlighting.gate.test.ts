@@ -12,7 +12,7 @@ import { textOf } from "../../support/models.js";
 
 const file = "grammar/everystep.tmLanguage.json";
 /** Specs that have the words of procedures as names. */
-const WORDS = "test/compat/121a01e9/specs/words";
+const WORDS = "test/stored/121a01e9/specs/words";
 let grammar: IGrammar;
 
 beforeAll(async () => {

@@ -95,7 +95,7 @@ it.each(["reference", "generated"] as const)(
 );
 
 describe("a stored search", () => {
-  const folder = join(root, "test/compat/labelling");
+  const folder = join(root, "test/stored/labelling");
   const model = modelOf(readFileSync(join(folder, "specs/stamps.steps"), "utf8"));
 
   it.each([

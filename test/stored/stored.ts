@@ -11,7 +11,7 @@ import { traceInProcess } from "./trace-in-process.js";
 /** The gate opens the files of this release. */
 export const LATEST = "ce4a41b9";
 
-export const here = join(root, "test/compat");
+export const here = join(root, "test/stored");
 export const folders = readdirSync(here, { withFileTypes: true })
   .flatMap((entry) => (entry.isDirectory() ? entry.name : []))
   .filter((name) => name !== "cluster" && name !== "crashes");

@@ -13,7 +13,7 @@ import { temporaryFolder } from "../support/files.js";
 
 /* Release 0.3.0 always checked the translation of PlusCal in the file, and stored no choice. */
 
-const release = join(root, "test/compat/9f7f34f");
+const release = join(root, "test/stored/9f7f34f");
 const store = join(release, "stores/tla_symmetry");
 const folder = temporaryFolder(afterAll);
 

@@ -14,7 +14,7 @@ import { missingFacts } from "./facts.js";
 /* Each store has symmetry, interned values, a violation and an error, and later steps lead back to its states. */
 
 function load(path: string): MemoryStore {
-  const folder = join(root, "test/compat", path);
+  const folder = join(root, "test/stored", path);
   const store = new MemoryStore();
   for (const file of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
     const path = join(folder, file);
@@ -50,7 +50,7 @@ test.each([
   const levels: number[] = [];
   const setup = { partitions: run.partitions, store, folder: `${run.id}/`, onLevel: (at: number) => levels.push(at) };
   const result = await checkOnLocalCluster(() => model, { continue: true }, setup);
-  const { end } = JSON.parse(readFileSync(join(root, `test/compat/${release}/stores/${name}.json`), "utf8"));
+  const { end } = JSON.parse(readFileSync(join(root, `test/stored/${release}/stores/${name}.json`), "utf8"));
   expect([levels[0], missingFacts(end, result)]).toEqual([6, []]);
 });
 
