@@ -28,7 +28,9 @@ export function conform(): Command {
   return command
     .usage("[options] <file> <log>\n       everystep conform [options] <file> --program -- <command...>")
     .argument("[log...]", "JSON lines or ITF; - for standard input. With --program, the command")
-    .addOption(new Option("--program", "start the command after --, and test it in every step").conflicts(LOG_OPTIONS))
+    .addOption(
+      new Option("--program", "start the command after --, and test it against the spec").conflicts(LOG_OPTIONS),
+    )
     .option("--replay <call>", "let the program take only this step; can be repeated", collect)
     .option("--timeout <duration>", "wait this long for each answer of the program (default: 5s)", parseDuration)
     .option("--time <duration>", "test the program for this time: 30s, 5m, 1h", parseDuration)

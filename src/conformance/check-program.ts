@@ -61,6 +61,7 @@ const MAX_TIMER_MS = 2 ** 31 - 1;
 const OBSERVE = "Put more variables into `state`, or use the choices and name them in `follows`.";
 const STEER = "To let the test lead the program there, use the choices and name them in `follows`.";
 const ENABLE = "Choose a model or constants that enable every action. `everystep check` shows what blocks one.";
+const UNTESTED = "Other orders of calls may have a bug. `--time` sets how long random paths look for one.";
 const LINGERED = "The program did not exit within `--timeout` after the end of its input, so it was killed.";
 const NOT_REPEATED = [
   "A new process did not fail on this path. The program may be random, `start` may keep a part of the old state,",
@@ -211,9 +212,10 @@ function resultOfTour(driver: ProgramDriver, { report, ...all }: Coverage): Prog
     disabled.length > 0 &&
       `the test never called ${listSome(disabled.map(quote))}, which no state of the model${within} enables`,
   ].find(Boolean);
-  const scope = isComplete ? `in every step${within}` : "in the steps that it took, but it did not take all";
-  const heading = doubt ? `Undecided: ${doubt}.` : `Matches: the program follows ${name} ${scope}.`;
+  const scope = isComplete ? `which took each step${within} at least once` : "but the program did not take all steps";
+  const heading = doubt ? `Undecided: ${doubt}.` : `Matches: no difference from ${name} on the tested paths, ${scope}.`;
   const names = compared.length > 0 ? [`Compared: ${listSome(compared.map(quote))}.`] : [];
+  const rest = doubt ? [] : [UNTESTED];
   const off = excused.length > 0 ? [`Idle on purpose, and never called: ${listSome(excused.map(quote))}.`] : [];
   const isCut = isInterrupted || reasons.budget > 0 || unexplored > 0;
   const remedy = isCut ? [] : uncalled.length > 0 ? [STEER] : disabled.length > 0 ? [ENABLE] : [];
@@ -221,7 +223,7 @@ function resultOfTour(driver: ProgramDriver, { report, ...all }: Coverage): Prog
   return {
     status: doubt ? "undecided" : "matches",
     coverage: toJson({ ...all, actions: [...actions, ...idle] }) as typeof all,
-    report: joinBlocks([[heading, ...names, ...off], report.split("\n"), advice]),
+    report: joinBlocks([[heading, ...rest, ...names, ...off], report.split("\n"), advice]),
   };
 }
 

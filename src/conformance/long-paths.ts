@@ -17,7 +17,7 @@ import type { Plan, Reply } from "./planner.js";
 /** A path gets this share of the steps that are left, within these limits. */
 const LENGTH = { share: 2 / 3, least: 50, most: 100_000 };
 /** A start counts as this many steps, because it is often slow, and the paths of some models are all short. */
-const START = 10;
+export const START = 10;
 /** The last steps of a path may leave its component. */
 const LAST_STEPS = 20;
 /** A random phase has 16 to 256 steps. In a path of over 2,048 steps, it can have an eighth of them. */
@@ -86,7 +86,7 @@ export class LongPaths {
         refused.add(edge.call);
       } else {
         refused.clear();
-        node = (reply.taken.includes(edge) ? edge : present(reply.taken[0])).to;
+        node = nodeAfter(edge, reply);
       }
     }
     return length;
@@ -127,6 +127,11 @@ export class LongPaths {
   #draw<T>(items: readonly T[]): T | undefined {
     return items.length === 0 ? undefined : items[this.#random.below(items.length)];
   }
+}
+
+/** Returns the state after a planned edge, or after the outcome that the program has chosen in its place. */
+export function nodeAfter(edge: Edge, { taken }: Exclude<Reply, string>): Node {
+  return (taken.includes(edge) ? edge : present(taken[0])).to;
 }
 
 function prefer(edges: Edge[], isPreferred: (edge: Edge) => boolean): Edge[] {

@@ -3,6 +3,7 @@ import { present } from "../base/present.js";
 import type { Edge, Graph, Node } from "./graph.js";
 import { LongPaths } from "./long-paths.js";
 import { GIVEN_UP, type Plan, plan, type Reply, TAKEN } from "./planner.js";
+import { SwarmPaths } from "./swarm-paths.js";
 
 export interface TourOptions {
   /** The most steps of all paths together. */
@@ -22,6 +23,8 @@ const STEPS_FOR_PAIRS = 2000;
 const ATTEMPTS = 10;
 /** Long paths get the steps that pairs have left, but at least this many, and this share of the test before them. */
 const FOR_LONG_PATHS = { least: 1000, share: 0.1 };
+/** Swarm paths follow, with at least this share of as many steps. The others leave it to them under `maxSteps`. */
+const FOR_SWARMS = 1 / 4;
 const SEED = 1;
 
 /** What is known of an edge. A larger number replaces a smaller one. */
@@ -85,11 +88,15 @@ export class Tour {
     if (isSpent() || this.steps === 0 || (pairs === false && !isFilled)) return;
     this.long = { seed, after: this.steps };
     const paths = new LongPaths(this.graph, this.#isTaken, seed);
+    const swarms = new SwarmPaths(this.graph, this.#isTaken, seed);
     const usual = Math.max(this.#unused, FOR_LONG_PATHS.least, Math.floor(FOR_LONG_PATHS.share * this.steps));
     // If only the time ends the test, each round is twice as long as the one before.
     for (let round = isFilled && maxSteps < Infinity ? maxSteps : usual; ; round *= 2) {
       const { steps } = this;
-      yield* this.#follow(paths.plan(Math.min(round, maxSteps - steps)), isSpent);
+      const length = Math.min(round, maxSteps - steps);
+      const reserve = Math.floor(FOR_SWARMS * length);
+      yield* this.#follow(paths.plan(length), () => this.steps >= maxSteps - reserve || isLate());
+      yield* this.#follow(swarms.plan(Math.max(reserve, swarms.leastSteps)), isSpent);
       if (!isFilled || isSpent() || this.steps === steps) return;
     }
   }

@@ -53,7 +53,7 @@ describe("an endless model", () => {
   it("also if only the number of its steps shows that, and if the test has a length", async () => {
     const model = modelOf(textOf("test/conformance/programs/counter.steps"));
     const { status, report } = await checkProgram(model, { ...COUNTER, maxSteps: 50 });
-    expect([status, report]).toEqual(["matches", expect.stringMatching(/every step within the bounds.*all 3 steps/s)]);
+    expect([status, report]).toEqual(["matches", expect.stringMatching(/each step within the bounds.*all 3 steps/s)]);
   });
 
   it("also if a number overflows beyond them", () => {

@@ -144,7 +144,9 @@ it("an interrupt does not hide the wrong answer that arrives with it", async () 
 
 it("a program can open its streams by name", async () => {
   const command = ["bash", "-c", `exec bash ${FOLDER}/dial.sh < /dev/stdin > /dev/stdout`];
-  expect(await reportOn(dial, [], { command, pairs: false })).toMatch(/^matches\n.*in every step/);
+  expect(await reportOn(dial, [], { command, pairs: false })).toMatch(
+    /^matches\n.*on the tested paths, which took each step at least once/,
+  );
 });
 
 it("a crash after a choice that the true state may not allow is undecided", async () => {

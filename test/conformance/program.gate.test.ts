@@ -33,7 +33,7 @@ describe.each([
   const x = "(r.start ? 0 : r.choices.n)";
 
   it.each([
-    [`{ state: { x: ${x} }, follows: ["n"] }`, /^matches\n.*in every step/],
+    [`{ state: { x: ${x} }, follows: ["n"] }`, /^matches\n.*on the tested paths, which took each step at least once/],
     ["{ state: { x: r.start ? 0 : 1 } }", /^matches\n.*did not take all.*chose other outcomes/s],
     ['{ state: { x: r.start ? 0 : 1 }, follows: ["n"] }', /^fails\n.*--replay 'Roll with n = 2'/s],
     [`${x} === 2 ? process.exit(1) : { state: { x: ${x} } }`, /^fails\n.*last request.*--replay 'Roll with n = 2'/s],

@@ -48,6 +48,8 @@ const lacksRust = spawnSync("rustc", ["--version"]).status !== 0;
 it.skipIf(lacksRust)("passes the driver in Rust, and finds its bug", async () => {
   const program = join(temporaryFolder(), "lock");
   expect(run("rustc", ["examples/drivers/lock.rs", "-o", program])).toMatchObject({ status: 0, stderr: "" });
-  expect(await reportOn(lock, [], { command: [program] })).toMatch(/^matches\n.*in every step/);
+  expect(await reportOn(lock, [], { command: [program] })).toMatch(
+    /^matches\n.*on the tested paths, which took each step at least once/,
+  );
   expect(await reportOn(lock, [], { command: [program, "bug"] })).toMatch(/^fails\n.*queue +\[\] +\[\d\] +←/s);
 });

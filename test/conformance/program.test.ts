@@ -6,7 +6,10 @@ import { LOCK_PROGRAM, reportOn } from "./support.js";
 const lock = modelOf(textOf("examples/lock.steps"));
 
 it.each([
-  ["right", /^matches\n.*in every step.*cover all 30 steps of Lock, and all 66 pairs/s],
+  [
+    "right",
+    /^matches\n.*on the tested paths, which took each step at least once.*cover all 30 steps of Lock, and all 66 pairs/s,
+  ],
   ["wrong", /^fails\n.*after 3 steps.*holder +3 +null +←.*--replay 'Acquire\(2\)' --replay 'Acquire\(3\)'/s],
   ["ends", /^fails\n.*after 3 steps.*At Release, the program ended with status 0.*␛\[2Jpanic/s],
   ["once", /^fails\n.*at its start.*ended with status 0.*A new process did not fail/s],
