@@ -1,13 +1,43 @@
 /* What a test of a TLA+ configuration demands. Unlike a `model`, it checks claims that no expectation names. */
 import type { ChosenModel, Expectation } from "../base/claims.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
+import type { FaultKind } from "../engine/transition-system.js";
 import { listUnmet } from "./expectations.js";
+import { PAST_FAILURE } from "./further/budgets.js";
+import type { CheckOptions } from "./options.js";
 import { isGranted, isUnrefutedInside } from "./outcome/grant-holds.js";
 import { hasEndedAtAnswer } from "./test-answer.js";
 
-/** True if the search can stop at the first violation, as TLC does. The states after that may be infinitely many. */
+/** True if the first search stops at the first violation, as TLC does. The states after that may be infinitely many. */
 export function expectsOneFailure({ expectations: [only, other] }: ChosenModel): boolean {
   return other === undefined && (only?.kind === "fails" || only?.kind === "deadlock");
+}
+
+/** Returns the options of the search that goes on after the one expected failure; undefined if none is needed. */
+export function optionsPastFailure(first: CheckResult, chosen: ChosenModel): CheckOptions | undefined {
+  const { exact, cut, counts, claims } = first;
+  const isOpen = !exact || claims.some((claim) => claim.status === "undecided" && !isUnrefutedInside(claim));
+  const isAtFailure =
+    expectsOneFailure(chosen) && first.status === "fails" && (cut?.kind ?? "max-states") === "max-states";
+  if (!isOpen || !isAtFailure || compareConfig(first, chosen).failures.length > 0) return undefined;
+  const values = claims.flatMap(({ trace }) => trace?.states.at(-1)?.values ?? []);
+  const hasCollections = values.some((value) => typeof value === "object" && value !== null && !("string" in value));
+  const maxDepth = hasCollections ? counts.depth + PAST_FAILURE.depth : undefined;
+  return { continue: true, maxStates: counts.states + PAST_FAILURE.states, maxDepth };
+}
+
+/** A value that grows without end reaches one of these. That is no mistake in a module whose claim has failed. */
+const LIMITS: readonly FaultKind[] = ["overflow", "recursion", "limit"];
+
+/** Adds the verdicts of that search. The expected failure keeps its trace. */
+export function joinPastFailure(first: CheckResult, later: CheckResult): CheckResult {
+  const faults = later.faults.filter(({ fault }) => !LIMITS.includes(fault.kind));
+  const isAtLimit = faults.length < later.faults.length;
+  const claims = first.claims.map((claim, at) => {
+    const found = later.claims[at] ?? claim;
+    return claim.status === "undecided" && (!isAtLimit || found.trace !== undefined) ? found : claim;
+  });
+  return { ...later, status: "fails", claims, faults, seconds: first.seconds + later.seconds };
 }
 
 /** Returns a sentence for each unmet expectation, and the unnamed claims that may stay undecided and do. */

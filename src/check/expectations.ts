@@ -5,6 +5,7 @@ import type { CheckVerdicts, ClaimResult, Rung } from "../engine/result.js";
 import type { CheckOptions } from "./options.js";
 import { isGranted } from "./outcome/grant-holds.js";
 import { isFromLasso, lengthOf } from "./outcome/trace.js";
+import { isCutByMachine } from "./outcome/unfinished.js";
 import { DISABLED, isAboutSteps } from "./symmetry-reduction.js";
 
 /** The outcome of an expectation. Some expectations apply to every model and are not written. */
@@ -261,7 +262,11 @@ function implicitExpectations(result: CheckVerdicts, model: ChosenModel): Expect
   // A search by events checks no deadlock. If it was cut off, this outcome keeps the model from passing.
   const isLeftOut = isByEvents(model.bounds ?? {}) && result.cut === undefined && deadlock?.status === "undecided";
   const isUnchecked = isLeftOut || (result.language === "tla" && deadlock?.status === "not selected");
-  if (isAllowed || isUnchecked || deadlock === undefined || isGranted(deadlock)) return errors;
+  if (isAllowed || isUnchecked || deadlock === undefined || isGranted(deadlock)) {
+    const isCovered = expectsOnlyProofs(model) || (model.bounds !== undefined && !isCutWithinBounds(result, model));
+    const mayHideError = errors.length === 0 && isCutByMachine(result.cut) && !isCovered;
+    return mayHideError ? [outcome("no error of the spec", undefined, "the search was cut off")] : errors;
+  }
   const hint =
     deadlock.status === "fails" ? ": only if the real system may get stuck, add `deadlock` to the model" : "";
   return [...errors, outcome("no deadlock", undefined, `${describeOutcome(deadlock)}${hint}`)];

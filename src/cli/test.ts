@@ -4,9 +4,11 @@ import type { ChosenModel } from "../base/claims.js";
 import type { Diagnostic } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
 import { needsEdits } from "../check/both-versions.js";
-import { compareConfig, expectsOneFailure } from "../check/config-test.js";
+import { compareConfig, expectsOneFailure, joinPastFailure, optionsPastFailure } from "../check/config-test.js";
 import { asSeenByModel, expectsOnlyProofs, listSkippedCounts, unreducedOptions } from "../check/expectations.js";
 import { type OtherModel, withoutTakenElsewhere } from "../check/further/taken-elsewhere.js";
+import type { InternalOptions } from "../check/options.js";
+import { isCutByMachine } from "../check/outcome/unfinished.js";
 import { acceptsAnyTrace, compareModel } from "../check/test-answer.js";
 import { MEMORY } from "../engine/memory/buffers.js";
 import type { Outline } from "../engine/outline.js";
@@ -27,7 +29,7 @@ import { type CompiledTest, compileTest, findTests, type SkippedFile } from "../
 import { readWithin } from "../node/text-memory.js";
 import { describeUnfinishedTest } from "../report/advice/unfinished-test.js";
 import { listExpectedBounds } from "../report/expected-result.js";
-import { formatTimeLimit, joinWords } from "../report/phrases.js";
+import { formatCutReason, formatTimeLimit, joinWords } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
 import { applyStrict, joinTestRemarks, listTestRemarks, listUnaccepted } from "../report/remarks/of-tests.js";
 import { shownCountsOf } from "../report/remarks/renumbering.js";
@@ -304,7 +306,7 @@ async function runConfig(
     command,
     signal,
   );
-  const { isUndecided, ...outcome } = settleRemarks(tested, input?.config.text ?? "", command);
+  const { isUndecided, flags: ofSearch, ...outcome } = settleRemarks(tested, input?.config.text ?? "", command);
   const isListed = (claim: string) =>
     input?.config.text
       .replace(/\\\*.*/g, "")
@@ -314,6 +316,7 @@ async function runConfig(
     "--claim": claims.every(isListed) ? [] : claims,
     "--continue": !expectsOneFailure(chosen),
     "--reduce": chosen.isReduced === true,
+    ...ofSearch,
   };
   return { outcome: { ...place, ...outcome }, hasRun: true, isUndecided, flags, doubts: doubtsIn(compilation) };
 }
@@ -331,13 +334,14 @@ async function searchVersions(
   const verdicts = { ...chosen, expectations: chosen.expectations.filter((each) => !("count" in each)) };
   const algorithm = present(renewed.compilation.model);
   const { searched: other, result } = await runSearch(algorithm, verdicts, [], command, signal);
-  if (needsEdits(result, renewed)) return withUndecided(searched, renewed.files.map(algorithmIn));
+  if (needsEdits(result, renewed) && !isCutByMachine(result.cut))
+    return withUndecided(searched, renewed.files.map(algorithmIn));
   const failures = other.failures.map((text) => `in the algorithm, which differs from its translation: ${text}`);
   const remarks = joinTestRemarks(searched.remarks, other.remarks);
   return { ...searched, failures, remarks, isUndecided: other.isUndecided, seconds: searched.seconds + other.seconds };
 }
 
-type ModelResult = Omit<TestOutcome, "file" | "model"> & Pick<CaseResult, "isUndecided">;
+type ModelResult = Omit<TestOutcome, "file" | "model"> & Pick<CaseResult, "isUndecided" | "flags">;
 
 /** Drops the remarks that the text of the model accepts, and applies `--strict` to the others. */
 function settleRemarks(tested: ModelResult, text: string, { strict }: TestCommand): ModelResult {
@@ -380,20 +384,20 @@ async function runSearch(
     maySeekBugs: isStepsModel(model) && acceptsAnyTrace(chosen),
     onKnown: longTestPrinter(model, chosen),
   };
-  const first = await checkSupervised(model, ofTest, command);
-  const memory = memoryForRetry(first, command);
-  const result = memory === undefined ? first : await checkSupervised(model, ofTest, { ...command, memory });
+  const first = await checkWithRetry(model, ofTest, command);
+  const past = config && optionsPastFailure(first, config);
+  const result = past ? joinPastFailure(first, await checkWithRetry(model, { ...options, ...past }, command)) : first;
   const more = chosen && unreducedOptions(result, chosen);
-  const unreduced = more && (await checkSupervised(model, { ...options, ...more }, command));
-  const last = unreduced ?? result;
+  const unreduced = more && (await checkWithRetry(model, { ...options, ...more }, command));
+  const last = isCutByMachine(result.cut) ? result : (unreduced ?? result);
   const end = reasonForEnd(last.cut, signal);
   const compared = chosen ? (config ? compareConfig : compareModel)(result, chosen, unreduced) : { failures: [] };
   const failures = end === undefined ? compared.failures : [end, ...describeUnfinishedTest(result, model, chosen)];
   if (failures.length > 0) failures.push(...formatUnexpectedHistories(result, model));
-  const origin = explainDefaultLimit(result, command);
-  const isAtLimit = result.cut?.kind === "memory" && result.cut.limit !== undefined;
-  if (failures.length > 0 && isAtLimit) failures.push(`memory was full. ${origin ?? "Use more --memory."}`);
-  const isUndecided = end !== undefined && last.cut?.kind !== "time";
+  const isAtLimit = last.cut?.kind === "memory" && last.cut.limit !== undefined;
+  if (isAtLimit) failures.push(`memory was full. ${explainDefaultLimit(last, command) ?? "Use more --memory."}`);
+  if (last.cut?.kind === "disk") failures.push("Use --spill for another folder, or more --memory.");
+  const isUndecided = isStopped(signal) && last.cut?.kind !== "time";
   const shown =
     end === undefined ? await withoutTakenElsewhere(result, others, { signal, symmetry, engine, seconds }) : result;
   const remarks = listTestRemarks(asSeenByModel(shown, chosen), model.source, warnings);
@@ -412,8 +416,16 @@ async function runSearch(
     counts,
     seconds: result.seconds,
     isUndecided,
+    ...(past && { flags: { "--continue": true, "--max-states": result.exact ? [] : [`${counts.states}`] } }),
   };
   return { searched: withUndecided(searched, chosen ? listSkippedCounts(result, chosen) : []), result };
+}
+
+/** Searches again if the default limit has ended the search, and the system has more memory free. */
+async function checkWithRetry(model: Outline, options: InternalOptions, command: TestCommand): Promise<CheckResult> {
+  const first = await checkSupervised(model, options, command);
+  const memory = memoryForRetry(first, command);
+  return memory === undefined ? first : checkSupervised(model, options, { ...command, memory });
 }
 
 async function addProofs(
@@ -432,9 +444,14 @@ async function addProofs(
   return { ...searched, ...proofs, remarks, seconds: searched.seconds + proofs.seconds, isUndecided: signal.aborted };
 }
 
+/** True if all remaining tests are stopped too. */
+function isStopped(signal: AbortSignal): boolean {
+  return signal.aborted || termination() !== undefined;
+}
+
 /** Returns what ended a check before it could decide the expectations; undefined if nothing did. */
 function reasonForEnd(cut: CheckResult["cut"], signal: AbortSignal): string | undefined {
   if (cut?.kind === "time") return `not decided within ${formatTimeLimit(cut.seconds)}`;
-  if (!signal.aborted && termination() === undefined) return undefined;
+  if (!isStopped(signal)) return isCutByMachine(cut) ? `not decided: ${formatCutReason(cut)}` : undefined;
   return signal.reason === "memory" || termination()?.cut === "memory" ? "memory ran out" : "interrupted";
 }

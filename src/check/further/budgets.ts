@@ -14,6 +14,12 @@ export const COPIES = {
 /** The search past a deadlock. A state of TLA+ costs more. */
 export const PAST_DEADLOCK = { states: { steps: 100_000, tla: 20_000 }, stepsPerState: 16 };
 
+/**
+ * What a test of TLA+ searches beyond its one expected failure. `depth` applies only to states with collections. Those
+ * may grow with each step, and the work is then quadratic.
+ */
+export const PAST_FAILURE = { states: 100_000, depth: 5000 };
+
 /** Renumbering after a search that constraints have cut, with the efforts of the proofs of endlessness. */
 export const PAST_CONSTRAINTS = { small: { budget: 16_000, effort: 0.4 }, large: { budget: 250_000, effort: 1 } };
 

@@ -26,6 +26,11 @@ export function isResumable(result: CheckResult): boolean {
   return hasRemark(result, "variant unfinished") || crashes.some(isOpen);
 }
 
+/** True if time, memory, the disk or a signal has ended a search. On another machine, it may get further. */
+export function isCutByMachine(cut: Cut | undefined): cut is Cut {
+  return cut !== undefined && !isAtCount(cut) && !(cut.kind === "interrupted" && cut.isBySpec);
+}
+
 function isAtCount({ kind }: Cut): boolean {
   return kind === "max-states" || kind === "max-depth";
 }

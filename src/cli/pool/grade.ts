@@ -125,14 +125,18 @@ async function gradeIn(pool: ProcessPool<GradeJob, Verdict>, job: GradeJob, comm
   if (outcome.kind === "done") return { ...outcome.value, seconds };
   const { costly = [] } = job;
   const { stage } = outcome;
-  if (outcome.kind !== "crash" && stage?.isTest && costly.length < MAX_COSTLY)
-    return gradeIn(pool, { ...job, costly: [...costly, stage] }, command);
+  const isInTest = outcome.kind !== "crash" && stage?.isTest;
+  if (isInTest && costly.length < MAX_COSTLY) {
+    // A later test may show a mistake. But the answer is not right, since a larger machine might fail it in this one.
+    const graded = await gradeIn(pool, { ...job, costly: [...costly, stage] }, command);
+    if (graded.status !== "right") return graded;
+  }
   if (stage?.isDecided) {
     const graded = await gradeIn(pool, { ...job, remarks: false }, command);
     return graded.status === "right" ? { ...graded, notes: [...(graded.notes ?? []), REMARKS_SKIPPED] } : graded;
   }
   // The search for a hint may be what exceeded the limit, and a grade must not depend on it.
-  if (job.hasDetails) return gradeIn(pool, { ...job, hasDetails: false }, command);
+  if (job.hasDetails && !isInTest) return gradeIn(pool, { ...job, hasDetails: false }, command);
   if (outcome.kind === "crash")
     return { status: "crashed", cause: `the check crashed: ${outcome.message}`, ignored: [], seconds };
   const limit =

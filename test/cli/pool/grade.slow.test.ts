@@ -49,6 +49,16 @@ const CLOCK_OF_FIRST_ANSWER = `let [isFirst, isTimed] = [false, false];
     worker.on("message", ({ kind }) => (isTimed ||= isFirst && kind === "stage"));
   });`;
 
+/** In a process of the pool, the heap is full in the case `Places = 7` of an answer, unless that case is skipped. */
+const FULL_IN_FIRST_CASE = `let isTried = false;
+  process.on("worker", (worker) => {
+    process.on("message", ({ value }) => (isTried = /^\\d/.test(value?.answer?.file) && !value.costly));
+    worker.on("message", ({ stage }) => {
+      if (isTried && stage?.text.includes("Places = 7"))
+        process.nextTick(() => worker.emit("error", { code: "ERR_WORKER_OUT_OF_MEMORY" }));
+    });
+  });`;
+
 /** Returns a folder with the lab and some files. A name that ends in a slash is an empty folder. */
 function folderWith(files: Readonly<Record<string, string | Buffer>>): string {
   const cwd = temporaryFolder();
@@ -162,6 +172,17 @@ describe("everystep grade", () => {
     expect(rowsOf(cwd, "3.steps", "2.steps", "--time", "1m", "--memory", "170m")).toEqual({
       3: expect.stringMatching(/^limit .*memory/),
       2: "right",
+    });
+  });
+
+  it("does not call an answer right if the machine has ended a case of a test", () => {
+    const test = [7, 9].map((n) => `// @test\n// @each Places in {${n}}\ndef Free${n} { assert mayEnter }\n`).join("");
+    const wrongAtNine = answer("cars < Places and Places != 9");
+    const cwd = folderWith({ "park.steps": LAB + test, "1.steps": RIGHT, "2.steps": wrongAtNine });
+    usePreload(preloading("supervisor", FULL_IN_FIRST_CASE));
+    expect(rowsOf(cwd, "1.steps", "2.steps", "--time", "1m")).toEqual({
+      1: expect.stringMatching(/^limit .*memory in the test `Free7` with Places = 7/),
+      2: expect.stringMatching(/^wrong .*Places = 9/),
     });
   });
 
