@@ -5,7 +5,7 @@ import { folderWith, light, long, race } from "./specs.js";
 
 describe("tables and pictures", () => {
   it.each([
-    ["csv", ["--column", "P(2)", "--column", "count - 1"], "5,P(2): write → done,2 writes 1,done,0,Both fails"],
+    ["csv", ["--column", "P(2)", "--column", "count - 1"], "4,P(2): write → done,2 writes 1,done,0,Both fails"],
     ["svg", [], "Both is violated"],
   ])("are the same in %s for a check and its saved run", (format, columns, part) => {
     const cwd = folderWith({ "race.steps": race });
@@ -22,7 +22,7 @@ describe("tables and pictures", () => {
   it("show the last run of a simulation", () => {
     const cwd = folderWith({ "light.steps": light });
     const { status, stdout, stderr } = everystep(["simulate", "light.steps", "--steps", "1", "-f", "csv"], { cwd });
-    expect([status, stdout]).toEqual([0, "state,step,on[1],note\n1,initial state,false,\n2,Switch(1),true,\n"]);
+    expect([status, stdout]).toEqual([0, "state,step,on[1],note\n0,initial state,false,\n1,Switch(1),true,\n"]);
     expect(stderr).toContain("No violation found");
   });
 

@@ -141,7 +141,7 @@ it("shows and replays a saved run without its files", () => {
   for (const name of Object.keys(files)) rmSync(join(cwd, name));
   expect(command("trace count.run").stdout).toBe(checked.stdout);
   const table = command("trace count.run --format csv --column x.n>Limit");
-  expect([table.stderr, table.stdout]).toEqual(["", expect.stringContaining("4,Step,TRUE,Small fails")]);
+  expect([table.stderr, table.stdout]).toEqual(["", expect.stringContaining("3,Step,TRUE,Small fails")]);
 });
 
 it("names the file that has changed since a checkpoint", () => {

@@ -30,9 +30,9 @@ describe("the columns of a table", () => {
   it("are by default the parts that change", async () => {
     expect(await report(race)).toEqual([
       "state,step,says,up(1),up(2),show still,P(1),P(2),flag[1],flag[2],node.term,P(1).j,P(2).j,note",
-      "1,initial state,,false,false,5,raise,raise,false,false,0,0,0,",
-      "2,P(1): raise → done,1 raises,true,false,6,done,raise,true,false,1,1,0,",
-      "3,P(2): raise → done,2 raises,true,true,6,done,done,true,true,1,1,1,One fails",
+      "0,initial state,,false,false,5,raise,raise,false,false,0,0,0,",
+      "1,P(1): raise → done,1 raises,true,false,6,done,raise,true,false,1,1,0,",
+      "2,P(2): raise → done,2 raises,true,true,6,done,done,true,true,1,1,1,One fails",
     ]);
   });
 
@@ -89,7 +89,7 @@ describe("the last row of a table", () => {
       "| 2 | Up | **2** |",
       "| ↻ | Up ← *back to state 1, for ever* | **1** |",
     ]);
-    expect((await report(blink("fair"))).at(-1)).toBe('2,Up,1,"back to state 2, for ever: Ends fails"');
+    expect((await report(blink("fair"))).at(-1)).toBe('1,Up,1,"back to state 1, for ever: Ends fails"');
   });
 
   it("stays for ever", async () => {
@@ -116,7 +116,7 @@ it("shows only the changes of a long set in Markdown, and its whole value in CSV
 it("has the last run of a simulation without a failure", async () => {
   const model = modelOf("spec Up var n: int = 0 action Up { n := n + 1 }");
   const result = await simulate(model, { engine: "reference", runs: 1, steps: 2, seed: 1 });
-  expect(formatReport(result, { format: "csv" })).toBe("state,step,n,note\n1,initial state,0,\n2,Up,1,\n3,Up,2,\n");
+  expect(formatReport(result, { format: "csv" })).toBe("state,step,n,note\n0,initial state,0,\n1,Up,1,\n2,Up,2,\n");
 });
 
 describe("text of a spec", () => {
@@ -144,7 +144,7 @@ describe("text of a spec", () => {
     ["1 waits; 2 enters", '"1 waits; 2 enters"'],
     ["a-b = 1/2", "a-b = 1/2"],
   ])("%j is %j in CSV", (text, field) => {
-    expect(formatTrace(traceOf(text), { format: "csv" }).split("\n")[1]).toBe(`1,initial state,${field},`);
+    expect(formatTrace(traceOf(text), { format: "csv" }).split("\n")[1]).toBe(`0,initial state,${field},`);
   });
 
   it.each([

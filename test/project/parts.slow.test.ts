@@ -39,7 +39,7 @@ test("a saved run has all parts", () => {
   run("check", "main.steps", "--const", "N=2", "--out", "a.run");
   for (const name of Object.keys(FILES)) rmSync(join(cwd, name));
   expect(run("trace", "a.run").stdout).toContain("line 3 of steps.steps: when k < N");
-  expect(run("trace", "a.run", "--format", "csv", "--column", "k + N").stdout).toContain("3,Up,4,deadlock");
+  expect(run("trace", "a.run", "--format", "csv", "--column", "k + N").stdout).toContain("2,Up,4,deadlock");
 });
 
 test("a checkpoint is refused if a part has changed", () => {

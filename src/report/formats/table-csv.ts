@@ -2,7 +2,7 @@ import { sanitize } from "../printable-text.js";
 import { formatChoices, formatStep, withCalls } from "../step.js";
 import { formatLoopNote, formatShown, type TraceTable } from "../trace-table.js";
 
-/** Formats a table as CSV, with whole values and states numbered from 1. The last row has the title in its note. */
+/** Formats a table as CSV, with whole values and states numbered from 0. The last row has the title in its note. */
 export function formatCsv({ title, rows, groups }: TraceTable): string {
   const columns = groups.flatMap((group) => group.columns);
   const hasSentences = rows.some(({ step }) => step?.says !== undefined);
@@ -10,11 +10,11 @@ export function formatCsv({ title, rows, groups }: TraceTable): string {
   // A reader that finds cells by their heading needs distinct ones.
   const names = columns.map(({ name }) => (own.includes(name) || name === "note" ? `(${name})` : name));
   const body = rows.map(({ kind, state, step, text, note }, at) => [
-    state === undefined ? "" : String(state + 1),
+    state === undefined ? "" : String(state),
     step === undefined ? text : withCalls(formatStep(step) + formatChoices(step), step),
     ...(hasSentences ? [step?.says ?? ""] : []),
     ...columns.map(({ values }) => (state === undefined ? "" : formatShown(values[state] ?? null))),
-    [kind === "loop" ? formatLoopNote((state ?? 0) + 1) : note, at === rows.length - 1 ? title : ""]
+    [kind === "loop" ? formatLoopNote(state ?? 0) : note, at === rows.length - 1 ? title : ""]
       .filter(Boolean)
       .join(": "),
   ]);

@@ -98,15 +98,15 @@ describe("a run with nested calls, a loop and a crash", () => {
   it("has a local in a table only during its call", () => {
     expect(formatCsv(tabulate({ title: "", trace }, ["P", "P.rpc.tries"], () => model))).toMatchInlineSnapshot(`
       "state,step,P(1),P(1).rpc.tries,note
-      1,initial state,begin,,
-      2,"P(1): begin → take.wait with key = 1, calls rpc(1), calls take(held[1])",rpc[1].take.wait,0,
-      3,"P(1): take.wait → rpc.ask, take returns",rpc[1].ask,0,
-      4,P(1): rpc.ask → rpc.await,rpc[1].await,1,
-      5,"P(1): rpc.await → take.wait with key = 2, rpc returns 1, calls rpc(2), calls take(held[2])",rpc[1].take.wait,0,
-      6,"P(1): take.wait → rpc.ask, take returns",rpc[1].ask,0,
-      7,P(1): rpc.ask → rpc.await,rpc[1].await,1,
-      8,P(1): rpc.await → again (crash),again,,
-      9,"P(1): again → take.wait with key = 1, calls rpc(1), calls take(held[1])",again.rpc.take.wait,0,
+      0,initial state,begin,,
+      1,"P(1): begin → take.wait with key = 1, calls rpc(1), calls take(held[1])",rpc[1].take.wait,0,
+      2,"P(1): take.wait → rpc.ask, take returns",rpc[1].ask,0,
+      3,P(1): rpc.ask → rpc.await,rpc[1].await,1,
+      4,"P(1): rpc.await → take.wait with key = 2, rpc returns 1, calls rpc(2), calls take(held[2])",rpc[1].take.wait,0,
+      5,"P(1): take.wait → rpc.ask, take returns",rpc[1].ask,0,
+      6,P(1): rpc.ask → rpc.await,rpc[1].await,1,
+      7,P(1): rpc.await → again (crash),again,,
+      8,"P(1): again → take.wait with key = 1, calls rpc(1), calls take(held[1])",again.rpc.take.wait,0,
       "
     `);
     const tables = new StateTables(trace.variables);
@@ -247,7 +247,7 @@ it("gives no name the value of a stored key or of the process's parameter", () =
 it("shows one name for loops over two types", () => {
   const { trace, model } = walk("process P { a: for j in 1..1 { b: skip }  for j in [true] { c: skip } }", [0, 0, 0]);
   const csv = formatCsv(tabulate({ title: "", trace }, ["P.j"], () => model));
-  expect(csv).toContain("2,P: a → b,1,\n3,P: b → c,true,\n4,P: c → done,,");
+  expect(csv).toContain("1,P: a → b,1,\n2,P: b → c,true,\n3,P: c → done,,");
   expect(formatTraceLines(trace, { style: plain }).join()).toContain("j := true");
 });
 
