@@ -163,7 +163,7 @@ export function drawLegend(story: Story, form: Form, palette: Palette) {
     ...entry(crashes.some(Boolean), "crash", [drawTornBox(box, palette)]),
     ...entry(hasTag, "named step", swatch("mark", "muted", 6)),
     ...entry(hasChange, "part of claim changes", [drawDiamond({ ...box, width: box.height }, palette)]),
-    ...entry(hasFault, failure === "deadlock" ? "waits forever" : "breaks the claim", fault),
+    ...entry(hasFault, failure === "deadlock" ? "waits forever" : "cause of failure", fault),
   ];
 }
 

@@ -71,7 +71,7 @@ describe("crashes and named branches in a diagram", () => {
       drawLegend(retry.story, "wide", PALETTE)
         .map(({ text }) => text)
         .join(),
-    ).toBe("message,crash,named step,part of claim changes,breaks the claim");
+    ).toBe("message,crash,named step,part of claim changes,cause of failure");
   });
 
   it("follow from the name of an action only if that is plain", () => {
