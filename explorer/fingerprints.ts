@@ -1,5 +1,6 @@
 import type { StepperState, StepperStep } from "everystep";
 import { checksum } from "../src/base/text-checksum.js";
+import type { LastMove } from "./types.js";
 
 /*
  * A link stores a walk as checksums. Each selects one of the initial states, or one of the steps out of a state. They
@@ -38,11 +39,16 @@ export function detailOf({ step, state }: Visit): number {
   return checksum(JSON.stringify([state?.values, step], DETAILS), 0x9e3779b9);
 }
 
+/** Selects one of the steps that end in an error. They have no successor that could tell them apart. */
+export function failureFingerprint({ step }: StepperStep): number {
+  return checksum(JSON.stringify([step.name, step.arguments, step.bindings, step.branches, step.messages], DETAILS));
+}
+
 /** The page stores its whole walk after each step. */
 const known = new WeakMap<StepperStep, readonly [number, number]>();
 
 /** Returns the fingerprint and the detail of the first state and of each step. */
-export function checksumsOf(start: StepperState, steps: readonly StepperStep[]) {
+export function checksumsOf(start: StepperState, steps: readonly StepperStep[], end?: LastMove) {
   const [names, details] = [[stateFingerprint(start)], [detailOf({ state: start })]];
   for (const step of steps) {
     const sums = known.get(step) ?? [stepFingerprint(step), detailOf(step)];
@@ -50,5 +56,5 @@ export function checksumsOf(start: StepperState, steps: readonly StepperStep[]) 
     names.push(sums[0]);
     details.push(sums[1]);
   }
-  return { names, details };
+  return { names, details, ...(end && { end: end === "stop" ? end : failureFingerprint(end) }) };
 }

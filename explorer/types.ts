@@ -43,4 +43,8 @@ export interface Walk {
   readonly steps: readonly StepperStep[];
   /** For an infinite behaviour, the step from the last state back to an earlier one, given by its index. */
   readonly back?: { readonly step: StepperStep; readonly to: number } | undefined;
+  readonly end?: LastMove | undefined;
 }
+
+/** Ends a game without a further state: a step with an error, or the choice to stay in the last state for ever. */
+export type LastMove = StepperStep | "stop";

@@ -32,7 +32,10 @@ function ScenePanel({ session, shown }: { readonly session: Session; readonly sh
   const position = example?.steps.length ?? shown.position;
   const plain = usePart({ ...requestOf(session, shown), walk }, position);
   const part = useMemo(() => (isPlaying ? { ...plain, isPlaying } : plain), [plain, isPlaying]);
-  const played = useMemo(() => ({ start: walk.start, steps: walk.steps.slice(0, position) }), [walk, position]);
+  const played = useMemo(() => {
+    const { start, steps, end } = walk;
+    return { start, steps: steps.slice(0, position), end: position === steps.length ? end : undefined };
+  }, [walk, position]);
   const turn = useReply(() => session.workers.stepper.call("turnAfter", { spec, walk: played }), [spec, played])?.value;
   const reply = useSignal<{ readonly part: unknown; readonly scene: Scene | undefined } | undefined>(undefined);
   useEffect(() => {
@@ -93,7 +96,7 @@ function ScenePanel({ session, shown }: { readonly session: Session; readonly sh
         {walk.back && position === walk.steps.length && (
           <p class="bad">The next step returns to state {walk.back.to}, and so on for ever.</p>
         )}
-        {isPlaying && <GameExports session={session} spec={spec} walk={played} />}
+        {isPlaying && <GameExports session={session} spec={spec} walk={walk} />}
         <button type="button" class="save" onClick={() => save().catch(session.reportError)}>
           Save as SVG
         </button>

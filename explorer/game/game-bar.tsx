@@ -5,7 +5,7 @@ import { useReply } from "../page/widgets/use-reply.js";
 import type { Walk } from "../types.js";
 import type { Standing } from "../worker/game/standing.js";
 import type { Turn } from "../worker/game.js";
-import { lastMoveOf, play, startGame, stop } from "./game.js";
+import { play, startGame, stop } from "./game.js";
 import { hintOf } from "./hint.js";
 import { Offer } from "./offer.jsx";
 import { Review, RightModel } from "./win.jsx";
@@ -30,8 +30,7 @@ const BLANK: Known = { text: "", tone: "", mayStop: false };
 
 /** Stands in place of the verdict during a game: the goal, the claims, what to do next, and the way back. */
 export function GameBar({ session, shown, walk, turn }: GameProps) {
-  const { start, steps } = walk;
-  const last = lastMoveOf(walk);
+  const { start, steps, end: last } = walk;
   const { goals, text, tone, mayStop } = useStanding(session, shown, walk);
   const isWon = tone === "bad";
   const isOver = isWon || typeof last === "object";
@@ -70,7 +69,7 @@ export function GameBar({ session, shown, walk, turn }: GameProps) {
         />
       ))}
       {mayStop && (
-        <button type="button" onClick={() => stop(walk)} title="Take no further step, for ever">
+        <button type="button" onClick={() => stop(session, walk)} title="Take no further step, for ever">
           Stop here
         </button>
       )}
@@ -120,8 +119,7 @@ function Goals({ goals }: Pick<Standing, "goals">) {
 
 /** Until the worker answers, the standing stays as it is, like the picture. */
 function useStanding(session: Session, { spec }: Shown, walk: Walk): Known {
-  const last = lastMoveOf(walk);
-  const reply = useReply(() => session.workers.stepper.call("standingOf", { spec, walk, last }), [spec, walk, last]);
+  const reply = useReply(() => session.workers.stepper.call("standingOf", { spec, walk }), [spec, walk]);
   const latest = useRef(BLANK);
   if (reply !== undefined) latest.current = reply.value ?? { ...BLANK, text: `No claim was checked: ${reply.error}` };
   return latest.current;

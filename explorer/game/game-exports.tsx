@@ -31,7 +31,7 @@ export function GameExports({ session, spec, walk }: ExportProps) {
       Show the answer
     </button>
   );
-  if (walk.steps.length === 0) return answer;
+  if (walk.steps.length === 0 && walk.end === undefined) return answer;
   return (
     <>
       {answer}

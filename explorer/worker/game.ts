@@ -1,6 +1,5 @@
 import type { StepperState, StepperStep } from "everystep";
 import { isInternal, shownName } from "../../src/engine/scopes.js";
-import { formatRun } from "../../src/explore/run-text.js";
 import type { Stepper } from "../../src/explore/stepper.js";
 import { postOf, withMessageSlots } from "../../src/pictures/scene/scene.js";
 import { drawSpaceTime } from "../../src/report/messages/space-time-diagram.js";
@@ -86,14 +85,6 @@ export async function forcedSteps({ spec, walk }: GameRequest): Promise<readonly
     steps.push(only);
   }
   return steps;
-}
-
-/** Returns the text of a `run` that repeats a game. The spec has no word like its name. */
-export async function runOfGame({ spec, walk }: GameRequest): Promise<string> {
-  const words = new Set([spec.text, ...Object.values(spec.files ?? {})].flatMap((text) => text.match(/\w+/g) ?? []));
-  let number = 1;
-  while (words.has(`game${number}`)) number += 1;
-  return formatRun(await stepperOf(spec), { name: `game${number}`, ...walk });
 }
 
 /**

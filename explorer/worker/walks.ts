@@ -1,7 +1,14 @@
 import type { StepperState, StepperStep, Trace } from "everystep";
 import { completeTrace } from "../../src/explore/complete-trace.js";
 import { findStep, type Stepper } from "../../src/explore/stepper.js";
-import { detailOf, stateFingerprint, stepFingerprint, UP_TO_0_3, type Visit } from "../fingerprints.js";
+import {
+  detailOf,
+  failureFingerprint,
+  stateFingerprint,
+  stepFingerprint,
+  UP_TO_0_3,
+  type Visit,
+} from "../fingerprints.js";
 import type { SpecInput, Walk } from "../types.js";
 import { stepperOf } from "./compile.js";
 import { withDenseMaps } from "./dense-maps.js";
@@ -72,6 +79,8 @@ interface Link {
 }
 
 interface LinkRequest extends Link {
+  /** How a game has ended: by a stop, or by the step with this `failureFingerprint`. */
+  readonly end?: "stop" | number | undefined;
   /** Further states in which the walk may start, such as that of a counterexample to induction. */
   readonly starts: readonly StepperState[];
 }
@@ -121,7 +130,14 @@ export async function replayLink(link: LinkRequest): Promise<(Walk & { readonly 
   for (let each = candidates[0]; each !== undefined; each = each.before) path.push(each);
   const [first, ...steps] = path.map(({ visit }) => visit).reverse();
   isAmbiguous ||= candidates.length > 1 || path.some((each) => each.isAmbiguous);
-  return first && { start: first.state, steps: steps as StepperStep[], isAmbiguous };
+  const last = path.length === link.fingerprints.length ? path[0]?.visit.state : undefined;
+  const end = last && findEnd(link, last, stepper);
+  return first && { start: first.state, steps: steps as StepperStep[], isAmbiguous, ...(end && { end }) };
+}
+
+function findEnd({ end }: LinkRequest, last: StepperState, stepper: Stepper): Walk["end"] {
+  if (typeof end !== "number") return end;
+  return stepper.steps(last).find((step) => step.state === undefined && failureFingerprint(step) === end);
 }
 
 /** Returns the first of these traces that fits a whole link, with its index. */

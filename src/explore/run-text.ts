@@ -23,8 +23,10 @@ import type { Stepper, StepperState, StepperStep } from "./stepper.js";
 
 export interface RunOfSteps {
   readonly name: string;
+  /** Default: that of the stepper. */
+  readonly model?: string | undefined;
   readonly start: StepperState;
-  /** A step that ends in an error is left out. */
+  /** The last one may end in an error. The run then fails with it. */
   readonly steps: readonly StepperStep[];
   /** Further lines, such as `expect E`, each with the number of steps before it. */
   readonly checks?: readonly { readonly at: number; readonly line: string }[] | undefined;
@@ -34,35 +36,36 @@ export interface RunOfSteps {
 const WIDTH = 80;
 
 /** Returns a declaration of `.steps` that fits the stepper's model. It ends in a line break. */
-export function formatRun(stepper: Stepper, { name, start, steps, checks = [] }: RunOfSteps): string {
+export function formatRun(stepper: Stepper, run: RunOfSteps): string {
+  const { name, model = stepper.about.model, start, steps, checks = [] } = run;
   const lines: string[] = [];
   const broken = new Set<string>();
   /** Adds the lines about a state. Returns the states that still fit. */
   const enter = (at: number, state: StepperState, rivals: readonly StepperState[], breaks: readonly string[]) => {
     const { conditions, left } = pinState(stepper, state, rivals);
     lines.push(...fillLines(conditions, " and ", WIDTH).map((condition) => `until ${condition}`));
-    for (const claim of breaks) if (!broken.has(claim)) lines.push(`fails ${claim}`);
+    const own = checks.filter((check) => check.at === at).map(({ line }) => line);
+    const fails = breaks.filter((claim) => !broken.has(claim)).map((claim) => `fails ${claim}`);
     for (const claim of breaks) broken.add(claim);
-    lines.push(...checks.filter((check) => check.at === at).map(({ line }) => line));
+    lines.push(...fails.filter((line) => !own.includes(line)), ...own);
     return [state, ...left];
   };
   const falseAtStart = stepper.claims(start).filter(({ kind, value }) => kind !== "reachable" && value === false);
   let states = enter(0, start, stepper.initialStates(), [...new Set(falseAtStart.map((claim) => claim.name))]);
   let last = start;
   for (const [at, { step, state, breaks }] of steps.entries()) {
-    if (state === undefined) break;
     const enabled = states.flatMap((each) => stepper.steps(each));
     const line = withoutWholeSteps(step, enabled);
     const named = enabled.filter((each) => isNamedBy(each.step, line));
-    const rivals = named.filter((each) => !isEqual(each.state?.values, state.values));
+    const rivals = named.filter((each) => !isEqual(each.state?.values, state?.values));
     const { choices, left } = pinChoices(step, rivals);
     lines.push(formatName(line) + (choices.length === 0 ? "" : ` with ${choices.join(", ")}`));
+    if (state === undefined) break;
     const others = left.flatMap((each) => each.state ?? []);
     states = enter(at + 1, state, others, breaks);
     last = state;
   }
   if (stepper.ending(last) === "deadlock" && !lines.includes("fails deadlock")) lines.push("fails deadlock");
-  const { model } = stepper.about;
   const head = `run ${name}${model === undefined ? "" : ` in model ${model}`} {`;
   return `${[head, ...lines.map((line) => `  ${line}`), "}"].join("\n")}\n`;
 }

@@ -1,6 +1,7 @@
 import type { Span } from "../base/source.js";
 import { lineAt } from "../base/sources/locate.js";
 import type { Datum } from "../engine/datum.js";
+import { asLabelStep } from "../engine/label-step.js";
 import type { Outline } from "../engine/outline.js";
 import type { MessageEvent, TraceStep } from "../engine/result.js";
 import { formatOneLine } from "../report/explain-violation.js";
@@ -8,8 +9,8 @@ import { joinWords } from "../report/phrases.js";
 import { groupBy, hasForm } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatLine } from "../report/source-excerpt.js";
-import { formatMailbox } from "../report/step.js";
-import { formatDatum } from "../report/values.js";
+import { formatMailbox, formatSentence, formatStep, listChoices } from "../report/step.js";
+import { formatBindings, formatDatum } from "../report/values.js";
 import { engineOf } from "./engine-of.js";
 import { isSameValue, type ValueDifference, valueKey } from "./state-differences.js";
 
@@ -174,4 +175,9 @@ function addedBy(change: ValueDifference | undefined): readonly Datum[] {
   if (change === undefined || !hasForm(change.first, "set") || !hasForm(change.second, "set")) return [];
   const old = new Set(change.first.set.map(valueKey));
   return change.second.set.filter((element) => !old.has(valueKey(element)));
+}
+
+/** Ignores repeated picks of a loop. Links and scripts number the steps, so which ones are merged has to stay. */
+export function identify(step: TraceStep): readonly string[] {
+  return [formatStep(asLabelStep(step)), formatBindings(listChoices(step)), formatSentence(step)];
 }

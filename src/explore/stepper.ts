@@ -37,15 +37,15 @@ import {
   formatSentence,
   formatStep,
   formatUnsaidAccesses,
-  listChoices,
 } from "../report/step.js";
-import { formatArguments, formatBindings, formatDatum, inLanguage } from "../report/values.js";
+import { formatArguments, formatDatum, inLanguage } from "../report/values.js";
 import { Avoidance, type Forbidden } from "../search/avoidability.js";
 import { engineOf, plainState } from "./engine-of.js";
 import { findNearest } from "./find-nearest.js";
 import { followLines } from "./runs/follow.js";
 import { describeRefusal } from "./runs/refusals.js";
 import type { Path } from "./runs/ways.js";
+import { identify } from "./step-choices.js";
 import { sameStepsAs } from "./step-effects.js";
 
 /*
@@ -430,9 +430,4 @@ export function findStep(stepper: Stepper, from: StepperState, next: TraceState)
 
 function actorOfWait({ kind, name, ways, process }: Wait): Pick<Wait, "kind" | "name"> & Pick<TraceStep, "arguments"> {
   return process ? { kind: "label", ...process } : { kind, name, arguments: ways[0]?.arguments ?? [] };
-}
-
-/** Ignores repeated picks of a loop. Links and scripts number the steps, so which ones are merged has to stay. */
-export function identify(step: TraceStep): readonly string[] {
-  return [formatStep(asLabelStep(step)), formatBindings(listChoices(step)), formatSentence(step)];
 }

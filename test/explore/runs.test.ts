@@ -146,7 +146,7 @@ describe("a run", () => {
     [LOCK, "expect 1", "E0"],
     [LOCK, "expect holders' == {}", "E0"],
     [LOCK, "fails Two", "E0663"],
-    [LOCK, "fails Some", "E0663"],
+    [`${LOCK}\nreachable Held: holders != {}`, "fails Held", "E0663"],
     [LOCK, "expect last == Id#1", "E0662"],
     [LOCK, "Offer\n".repeat(1001), "E0660"],
     [CHOICES, "refused Tick (lat)", "E0661"],

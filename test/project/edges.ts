@@ -350,7 +350,18 @@ export const rows: Readonly<Record<string, Row>> = {
   report: { folders: [...check, "languages", "doubts/words"], packages: ["get-east-asian-width"] },
   /** The stepper and the state graph. */
   explore: {
-    folders: [...check, "agenda", "languages", "engine/abi", "search", "search/runtime", "search/packed", "report"],
+    folders: [
+      ...check,
+      "agenda",
+      "languages",
+      "engine/abi",
+      "search",
+      "search/runtime",
+      "search/packed",
+      "report",
+      "check/temporal",
+      "liveness",
+    ],
   },
   pictures: { folders: [...outline, "report", "explore"] },
 

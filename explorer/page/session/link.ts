@@ -1,4 +1,5 @@
 import type { DeclaredComparison } from "../../../src/base/claims.js";
+import { unlessThrown } from "../../../src/base/unless-thrown.js";
 import type { SpecInput } from "../../types.js";
 import { VERDICT_MODES, type VerdictMode } from "../result/hidden-verdict.js";
 
@@ -23,6 +24,8 @@ export interface LinkedWalk {
   readonly details?: readonly number[] | undefined;
   /** The name of the outcome whose trace this is. Two outcomes can have the same steps and different loops. */
   readonly outcome?: string | undefined;
+  /** How a game has ended: by a stop, or by the step with this `failureFingerprint`. */
+  readonly end?: "stop" | number | undefined;
   /** Index of the current state. */
   readonly position: number;
 }
@@ -89,7 +92,7 @@ export async function readLink(hash: string): Promise<string | Snapshot | undefi
   const text = hash.replace(/^#/, "");
   if (text === "") return undefined;
   if (/\.(steps|tla)(\?((model|run)=.+|(proof|scene|play|graph|diagram)(&.+)?))?$/.test(text))
-    return decodeURIComponent(text);
+    return unlessThrown([URIError], () => decodeURIComponent(text)) ?? text;
   const [version, packed] = text.split(".");
   if (version !== VERSION || packed === undefined) throw new Error("This version of Everystep cannot open this link.");
   try {
@@ -228,9 +231,15 @@ function parseData(data: unknown): SpecInput["data"] {
 }
 
 function parseWalk(data: unknown): LinkedWalk {
-  const { names, details, outcome, position } = record(data);
+  const { names, details, outcome, end, position } = record(data);
   if (!isCount(position)) throw new TypeError("not a walk");
-  return { names: counts(names), details: optional(details, counts), outcome: optional(outcome, string), position };
+  return {
+    names: counts(names),
+    details: optional(details, counts),
+    outcome: optional(outcome, string),
+    ...((end === "stop" || isCount(end)) && { end }),
+    position,
+  };
 }
 
 function parseComparison(data: unknown): DeclaredComparison {
@@ -267,7 +276,7 @@ export function string(value: unknown): string {
   return value;
 }
 
-function strings(value: unknown): readonly string[] {
+export function strings(value: unknown): readonly string[] {
   return Object.values(stringsByName(value));
 }
 

@@ -107,7 +107,7 @@ export class Session {
 
   readonly #checksums = computed(() => {
     const walk = this.#walk.value;
-    return walk === undefined ? { names: [], details: [] } : checksumsOf(walk.start, walk.steps);
+    return walk === undefined ? { names: [], details: [] } : checksumsOf(walk.start, walk.steps, walk.end);
   });
   /** The walk as a link stores it; undefined if it belongs to an earlier text. */
   readonly linkedWalk = computed<LinkedWalk | undefined>(() => {
@@ -443,7 +443,13 @@ export class Session {
     const isTrace = "states" in stored;
     const walk = isTrace
       ? await stepper.call("replayTrace", { spec, trace: stored })
-      : await stepper.call("replayLink", { spec, fingerprints: stored.names, details: stored.details, starts });
+      : await stepper.call("replayLink", {
+          spec,
+          fingerprints: stored.names,
+          details: stored.details,
+          end: stored.end,
+          starts,
+        });
     if (walk === undefined) return undefined;
     const last = walk.steps.length;
     await this.#show(spec, walk, isTrace ? last : Math.min(stored.position, last));

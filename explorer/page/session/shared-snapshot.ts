@@ -21,7 +21,7 @@ export async function sharedSnapshot(session: Session, { spec: own, ...view }: S
   const { spec, shorten } = withShortPaths(whole, status);
   if (spec === whole) return { ...view, spec };
   // A state may hold a path.
-  const checksums = walk && checksumsOf(shorten(walk.start), shorten(walk.steps));
+  const checksums = walk && checksumsOf(shorten(walk.start), shorten(walk.steps), shorten(walk.end));
   return { ...shorten(view), spec, walk: view.walk && { ...view.walk, ...checksums } };
 }
 

@@ -64,7 +64,7 @@ describe.each(cases)("a game of $file, model $model", ({ file, model }) => {
       const { start, steps, back } = structuredClone(await replayTrace({ spec, trace }));
       const walk = { start, steps: back ? [...steps, back.step] : steps };
       const last = kind === "property" && !back ? "stop" : undefined;
-      const { text, tone } = await standingOf({ spec, walk, last });
+      const { text, tone } = await standingOf({ spec, walk: { ...walk, end: last } });
       if (kind === "deadlock") expect(text).toMatch(/^✗ Deadlock/);
       else if (UNPLAYABLE.includes(name)) expect([tone, text]).toEqual(["", `${name} needs a check.`]);
       else if (selected.includes(name)) expect(text).toMatch(new RegExp(`^✗ You broke [\\w, ]*\\b${name}\\b`));
@@ -79,7 +79,7 @@ describe.each(cases)("a game of $file, model $model", ({ file, model }) => {
     for (let seed = 1; seed <= SEEDS; seed++)
       for await (const walk of randomGame(spec, seed))
         for (const last of [undefined, "stop"] as const) {
-          const { text, tone } = await standingOf({ spec, walk, last });
+          const { text, tone } = await standingOf({ spec, walk: { ...walk, end: last } });
           if (text.includes("beyond the constraint")) continue;
           if (!mayWin) expect(tone, text).not.toBe("bad");
           for (const { name } of holding)

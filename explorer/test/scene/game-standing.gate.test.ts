@@ -2,10 +2,10 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { hintOf } from "../../game/hint.js";
-import type { SpecInput, Walk } from "../../types.js";
+import type { LastMove, SpecInput, Walk } from "../../types.js";
 import { stepperOf } from "../../worker/compile.js";
 import { describeState } from "../../worker/describe-state.js";
-import { type LastMove, standingOf } from "../../worker/game/standing.js";
+import { standingOf } from "../../worker/game/standing.js";
 import { forcedSteps, turnAfter } from "../../worker/game.js";
 import { sceneOfWalk } from "../../worker/scene.js";
 import { specIn } from "./game-specs.js";
@@ -27,7 +27,7 @@ async function play(spec: SpecInput, moves: readonly string[], start = "true") {
     if (step === "stop" || step.state === undefined) last = step;
     else walk = { ...walk, steps: [...walk.steps, step] };
   }
-  return { spec, walk, last };
+  return { spec, walk: { ...walk, end: last } };
 }
 
 async function barAfter(spec: SpecInput, ...moves: readonly string[]): Promise<string> {

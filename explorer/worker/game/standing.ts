@@ -1,14 +1,13 @@
 import type { StepperStep } from "everystep";
 import { cached } from "../../../src/base/cached.js";
 import { present } from "../../../src/base/present.js";
-import type { Engine } from "../../../src/engine/engine.js";
 import { asLabelStep } from "../../../src/engine/label-step.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { Conjunct } from "../../../src/engine/temporal.js";
 import { type Fault, type Truth, visitBranches } from "../../../src/engine/transition-system.js";
 import { engineOf } from "../../../src/explore/engine-of.js";
+import { type CheckedProperty, checkProperties, statesAlong } from "../../../src/explore/runs/loops.js";
 import type { Stepper } from "../../../src/explore/stepper.js";
-import { engineFactoryOf } from "../../../src/languages.js";
 import { formatOneLine } from "../../../src/report/explain-violation.js";
 import { joinWords, pluralize } from "../../../src/report/phrases.js";
 import { isSameDatum } from "../../../src/report/plain-data.js";
@@ -18,12 +17,18 @@ import { formatArguments, formatBindings, inLanguage } from "../../../src/report
 import type { SpecInput, Walk } from "../../types.js";
 import { stepperOf } from "../compile.js";
 import { claimsOfGame, describeGoals, type GameClaims, isTerminated, namesOf } from "./goals.js";
-import { GamePath, type PropertyStanding, statesAlong } from "./loops.js";
 
 /* What a game has shown about the claims of its spec. */
 
-/** Ends a game without a further state: a step with an error, or the choice to stay in the last state for ever. */
-export type LastMove = StepperStep | "stop";
+export interface Win {
+  /** `broken`: the moves alone break the claims. */
+  readonly kind: "broken" | "error" | "stop" | "loop";
+  /** The names of the claims that are false or have an error, or `deadlock`. Empty for a step with an error. */
+  readonly claims: readonly string[];
+  /** The index of the state that shows it, or in which the loop begins. */
+  readonly at: number;
+  readonly isBeyondConstraint?: boolean;
+}
 
 export interface Standing {
   /** The claims to break, with the first sentence of their comments, or else their formulas. */
@@ -33,15 +38,14 @@ export interface Standing {
   readonly tone: "good" | "bad" | "";
   /** True if a stop here would decide a property. */
   readonly mayStop: boolean;
+  readonly win?: Win;
 }
 
 interface StandingRequest {
   readonly spec: SpecInput;
   readonly walk: Walk;
-  readonly last?: LastMove | undefined;
 }
 
-type Checked = PropertyStanding & { readonly claim: number };
 type Result = Pick<Standing, "text" | "tone"> & Partial<Standing>;
 
 /** The claims about single states and steps in one state of a game, and on the move to it. */
@@ -65,34 +69,35 @@ const MAX_COMPARED_STARTS = 100_000;
 const FLUSH = "flush ";
 const UNDECIDED = "undecided until you stop, or close a loop by returning to an earlier state";
 
-const temporalEngines = new WeakMap<Outline, Engine<unknown>>();
 const doubtsByStart = new WeakMap<Outline, Map<string, { readonly doubt: string | undefined }>>();
 
-export async function standingOf({ spec, walk, last }: StandingRequest): Promise<Standing> {
+export async function standingOf({ spec, walk }: StandingRequest): Promise<Standing> {
   const stepper = await stepperOf(spec);
   const claims = claimsOfGame(stepper.model, spec);
   return inLanguage(stepper.about.language, () => ({
     goals: describeGoals(claims.goals, stepper.model),
     mayStop: false,
-    ...checkGame(stepper, claims, walk, last),
+    ...checkGame(stepper, claims, walk),
   }));
 }
 
-function checkGame(stepper: Stepper, claims: GameClaims, walk: Walk, last?: LastMove): Result {
+function checkGame(stepper: Stepper, claims: GameClaims, walk: Walk): Result {
   const { model } = stepper;
   const doubt = doubtAboutStart(model, walk);
   if (doubt !== undefined) return { text: `This game ${doubt} in an initial state, so it decides no claim.`, tone: "" };
   if (engineOf(model).dependsOnPath?.())
     return { text: "The steps of this spec depend on more than its state, so it needs a check.", tone: "" };
   const evaluated = evaluateAlong(model, walk);
-  const violation = findViolation(stepper, claims.goals, evaluated, walk, last);
-  if (violation !== undefined) return { text: `✗ ${violation}.`, tone: "bad" };
+  const violation = findViolation(stepper, claims.goals, evaluated, walk);
+  if (violation !== undefined) return violation;
 
   const now = walk.steps.at(-1)?.state ?? walk.start;
   // A run may end where a process can still crash.
   const isOver = (stepper.ending(now) === "done" && stepper.steps(now).length === 0) || isTerminated(now, stepper);
-  const end = isOver ? "over" : last === "stop" ? last : undefined;
-  const properties = checkProperties(model, [...claims.goals, ...claims.others], walk, end !== undefined);
+  const end = isOver ? "over" : walk.end === "stop" ? walk.end : undefined;
+  const properties = checkProperties(model, [...claims.goals, ...claims.others], walk, {
+    isStopped: end !== undefined,
+  });
   const ofGoals = properties.filter(({ claim }) => claims.goals.includes(claim));
   const result = judgeLoop(stepper, ofGoals, walk, end) ?? summarise(model, claims, ofGoals, end !== undefined);
   if (result.tone === "bad") return result;
@@ -126,14 +131,20 @@ function searchStart(model: Outline, json: string): string | undefined {
 }
 
 /** Returns undefined unless the behaviour violates a goal, be it fair or not. */
-function judgeLoop(stepper: Stepper, goals: readonly Checked[], walk: Walk, end?: "over" | "stop"): Result | undefined {
+function judgeLoop(
+  stepper: Stepper,
+  goals: readonly CheckedProperty[],
+  walk: Walk,
+  end?: "over" | "stop",
+): Result | undefined {
   const found = goals.find((each) => each.kind === "broken") ?? goals.find((each) => each.kind === "unfair");
   if (found === undefined) return undefined;
   const { since } = found;
-  const win = `✗ You broke ${namesOf([found.claim], stepper.model)}${found.kind === "broken" ? describeCase(found.part) : ""}`;
-  if (since === undefined) return { text: `${win}.`, tone: "bad" };
-
   const { length } = walk.steps;
+  const claims = namesOf([found.claim], stepper.model);
+  const news = `✗ You broke ${claims}${found.kind === "broken" ? describeCase(found.part) : ""}`;
+  if (since === undefined) return { text: `${news}.`, tone: "bad", win: { kind: "broken", claims, at: length } };
+
   const states = [walk.start, ...walk.steps.map(({ state }) => present(state))];
   const turns = (end ? states.slice(-1) : states.slice(since, -1)).map(
     (state, at): LoopTurn => ({ move: end ? undefined : walk.steps[since + at], enabled: stepper.steps(state) }),
@@ -156,7 +167,8 @@ function judgeLoop(stepper: Stepper, goals: readonly Checked[], walk: Walk, end?
   if (turns.some(({ enabled }) => enabled.some(({ fault }) => fault)))
     return { text: "A step has an error here, so this decides no property. Take that step.", tone: "" };
   const twin = found.isFairByStates ? describeTwin(turns, since) : "";
-  return { text: `${win}: ${behaviour}${end ? "" : ", and that is fair"}.${twin}`, tone: "bad" };
+  const win = { kind: end ? "stop" : "loop", claims, at: since } as const;
+  return { text: `${news}: ${behaviour}${end ? "" : ", and that is fair"}.${twin}`, tone: "bad", win };
 }
 
 /** Names the case of a `forall`: `for i = 2`, or `for P(2)` if the formula asks where `P(i)` is. */
@@ -195,8 +207,13 @@ function describeTwin(turns: readonly LoopTurn[], since: number): string {
   return "";
 }
 
-function summarise(model: Outline, { goals, beyond }: GameClaims, all: readonly Checked[], isStopped: boolean): Result {
-  const claimsWith = (kind: Checked["kind"]) => all.flatMap((each) => (each.kind === kind ? each.claim : []));
+function summarise(
+  model: Outline,
+  { goals, beyond }: GameClaims,
+  all: readonly CheckedProperty[],
+  isStopped: boolean,
+): Result {
+  const claimsWith = (kind: CheckedProperty["kind"]) => all.flatMap((each) => (each.kind === kind ? each.claim : []));
   // Several claims can share a name, as parts of one formula. It holds only if all of them do.
   const unchecked = [...namesOf([...beyond, ...claimsWith("unchecked")], model), ...(model.postconditions ?? [])];
   const without = (claims: readonly number[], names: readonly string[]): readonly string[] =>
@@ -231,36 +248,44 @@ function findViolation(
   stepper: Stepper,
   goals: readonly number[],
   evaluated: readonly Evaluated[],
-  { start, steps }: Walk,
-  last?: LastMove,
-): string | undefined {
+  { start, steps, end }: Walk,
+): Result | undefined {
   const { model } = stepper;
   let beyond = "";
+  const won = (text: string, kind: Win["kind"], claims: readonly string[], at: number): Result => ({
+    text: `✗ ${text}.`,
+    tone: "bad",
+    win: { kind, claims, at, isBeyondConstraint: beyond !== "" },
+  });
   for (const [at, { truths, outside }] of evaluated.entries()) {
-    const broken = joinWords(
-      namesOf(
-        goals.filter((claim) => truths.get(claim) === false),
-        model,
-      ),
+    const broken = namesOf(
+      goals.filter((claim) => truths.get(claim) === false),
+      model,
     );
-    if (broken) return at === 0 ? `The first state breaks ${broken}` : `You broke ${broken} with move ${at}${beyond}`;
-    const failing = joinWords(
-      namesOf(
-        goals.filter((claim) => typeof truths.get(claim) === "object"),
-        model,
-      ),
+    const names = joinWords(broken);
+    if (names) {
+      const text = at === 0 ? `The first state breaks ${names}` : `You broke ${names} with move ${at}${beyond}`;
+      return won(text, "broken", broken, at);
+    }
+    const failing = namesOf(
+      goals.filter((claim) => typeof truths.get(claim) === "object"),
+      model,
     );
-    if (failing) return `An error leaves ${failing} without a value in state ${at}${beyond}`;
+    if (failing.length > 0)
+      return won(`An error leaves ${joinWords(failing)} without a value in state ${at}${beyond}`, "error", failing, at);
     if (outside !== undefined) beyond ||= `, beyond the constraint ${outside}`;
     // Only a crash leads out of a deadlock.
     const mayBeStuck = steps[at]?.step.isCrash || at === steps.length;
     const ending = mayBeStuck ? stepper.ending(steps[at - 1]?.state ?? start) : undefined;
-    if (ending === "deadlock") return `Deadlock: the run is stuck in state ${at}${beyond}, and may not stop there`;
+    const where = `in state ${at}${beyond}`;
+    if (ending === "deadlock")
+      return won(`Deadlock: the run is stuck ${where}, and may not stop there`, "broken", ["deadlock"], at);
     if (typeof ending === "object" && "fault" in ending)
-      return describeFault(ending.fault, `in state ${at}${beyond}`, model);
+      return won(describeFault(ending.fault, where, model), "error", ["deadlock"], at);
   }
-  if (typeof last !== "object") return undefined;
-  return describeFault(present(last.fault), `with move ${steps.length + 1}, ${formatStep(last.step)}${beyond}`, model);
+  if (typeof end !== "object") return undefined;
+  const when = `with move ${steps.length + 1}, ${formatStep(end.step)}${beyond}`;
+  return won(describeFault(present(end.fault), when, model), "error", [], steps.length);
 }
 
 function describeFault({ kind, message, span }: Fault, when: string, { source }: Outline): string {
@@ -270,14 +295,6 @@ function describeFault({ kind, message, span }: Fault, when: string, { source }:
   const where = `in line ${line}${file.start === 0 ? "" : ` of ${file.source.name}`} ${when}`;
   const what = kind === "assert" ? "broke the assertion" : "caused an error";
   return sanitize(`You ${what} ${where}: ${formatOneLine(message)}`);
-}
-
-function checkProperties(model: Outline, playable: readonly number[], walk: Walk, isStopped: boolean): Checked[] {
-  const claims = model.claims.flatMap(({ kind }, at) => (kind === "property" && playable.includes(at) ? at : []));
-  if (claims.length === 0) return [];
-  const engine = cached(temporalEngines, model, () => engineFactoryOf(model)(model, claims));
-  const path = new GamePath(engine, walk);
-  return claims.map((claim) => ({ claim, ...path.check(claim, isStopped) }));
 }
 
 function say(names: readonly string[], singular: string, plural: string): string {

@@ -25,7 +25,9 @@ export async function followLines<S>(
   const newFollower = (steps: number = limits.runSteps.value) =>
     new Follower(new Ways(engine, claims, steps, options.signal), lines, expected, options);
   const copies = run.copiesFor([...engine.invariants, ...engine.stepInvariants].filter((claim) => claims.has(claim)));
-  if (copies === undefined) return newFollower().follow();
+  // With all copies, a way need not return to the state in which its loop began.
+  const hasProperty = expected.some((claim) => model.claims[claim]?.kind === "property");
+  if (copies === undefined || hasProperty) return newFollower().follow();
   const small = await newFollower(FEW_STEPS).follow();
   if ("path" in small || small.misfit.reason !== "limit" || options.signal?.aborted) return small;
   try {

@@ -7,6 +7,7 @@ import { pacer, type Signal } from "../../engine/time-slices.js";
 import { PossibleStates, TooManyStates } from "../../search/possible-states.js";
 import { findNearest } from "../find-nearest.js";
 import { findLineSteps } from "./line-steps.js";
+import { checkProperties } from "./loops.js";
 import * as misfits from "./misfits.js";
 import {
   type Broken,
@@ -235,12 +236,36 @@ export class Follower<S> {
 
   #fails(name: string): misfits.Misfit<S> | undefined {
     const { engine } = this.ways;
-    const isDeadlock = !engine.model.claims.some((claim) => claim.name === name);
+    const parts = engine.model.claims.flatMap((claim, at) => (claim.name === name ? at : []));
+    if (parts.some((at) => engine.model.claims[at]?.kind === "property")) return this.#failsProperty(name, parts);
+    const isDeadlock = parts.length === 0;
     const deadlock = forbiddenDeadlock(engine);
     const breaking = this.#set.filter(({ state, broken }) =>
       isDeadlock ? deadlock.state?.(state) : broken.some(({ claim }) => engine.model.claims[claim]?.name === name),
     );
-    if (breaking.length === 0) return misfits.notBroken(this.#first, isDeadlock ? undefined : name);
+    if (breaking.length === 0) return misfits.notBroken(this.#first, isDeadlock ? undefined : name, engine);
+    this.#set = breaking;
+    return undefined;
+  }
+
+  /** Keeps the ways that break a property, if they stop here or repeat since an earlier visit of their last state. */
+  #failsProperty(name: string, parts: readonly number[]): misfits.Misfit<S> | undefined {
+    if (this.options.from !== undefined) return misfits.withoutStart(this.#first);
+    const { engine } = this.ways;
+    const owed = new Set<string>();
+    const breaking = this.#set.filter((way) => {
+      const { start, branches } = pathOf(way);
+      const states = [start, ...branches.map(({ next }) => present(next))];
+      for (const _ of states) this.ways.countStep();
+      const steps = branches.map(({ step, next }) => ({ step, state: { values: engine.values(present(next)) } }));
+      const walk = { start: { values: engine.values(start) }, steps };
+      const all = [false, true].flatMap((isStopped) => checkProperties(engine.model, parts, walk, { isStopped }));
+      for (const step of all.flatMap((each) => (each.kind === "unfair" ? each.owed : []))) owed.add(step);
+      // Fairness may demand a step that has an error.
+      const hasError = (state: S): boolean => engine.branches(state, true).some(({ fault }) => fault);
+      return all.some((each) => each.kind === "broken" && !states.slice(each.since ?? states.length).some(hasError));
+    });
+    if (breaking.length === 0) return misfits.noFairViolation(this.#first, name, [...owed]);
     this.#set = breaking;
     return undefined;
   }

@@ -89,8 +89,25 @@ export function nowhere<S>(way: Way<S>, found: Extract<Nearest<unknown>, { kind:
 }
 
 /** Without a claim, it is about deadlock. */
-export function notBroken<S>(way: Way<S>, claim: string | undefined): Misfit<S> {
-  return misfit("fails", way, claim ? `${sanitize(claim)} has held so far` : "this is no deadlock");
+export function notBroken<S>(way: Way<S>, claim: string | undefined, engine: Engine<S>): Misfit<S> {
+  if (claim !== undefined) return misfit("fails", way, `${sanitize(claim)} has held so far`);
+  const isStuck = engine.branches(way.state, true).every(({ step }) => step.isCrash);
+  const mayEnd = isStuck && engine.system.mayTerminate(way.state);
+  return typeof mayEnd === "boolean" ? misfit("fails", way, "this is no deadlock") : errorInLine(way, mayEnd);
+}
+
+/** @param owed the fair steps that rule out a stop or a loop */
+export function noFairViolation<S>(way: Way<S>, property: string, owed: readonly string[]): Misfit<S> {
+  const details = owed.slice(0, MAX_DETAILS).map((name) => `fairness demands ${sanitize(formatOneLine(name))}`);
+  return misfit("fails", way, `no fair stop or loop here breaks ${sanitize(property)}`, details);
+}
+
+export function withoutStart<S>(way: Way<S>): Misfit<S> {
+  return misfit(
+    "error",
+    way,
+    "a property depends on all steps so far, so only a run in the spec can expect its failure",
+  );
 }
 
 export function brokenClaim<S>({ claim, fault, at }: Broken<S>, engine: Engine<S>): Misfit<S> {

@@ -81,9 +81,9 @@ export function unknownSymmetricValue({ text, span }: Name, size: number | undef
   return error("E0662", span, `there is no value \`${text}\``, { hint });
 }
 
-export function notASafetyClaim({ text, span }: Name, isDeclared: boolean, claims: readonly string[]): Diagnostic {
+export function notAClaimOfRuns({ text, span }: Name, isDeclared: boolean, claims: readonly string[]): Diagnostic {
   if (!isDeclared) return error("E0663", span, `there is no claim \`${text}\``, { hint: choiceHint(text, claims, "") });
-  return error("E0663", span, `a run does not check \`${text}\`, which is neither an invariant nor a step invariant`, {
+  return error("E0663", span, `a run does not check \`${text}\`, which is no invariant, step invariant or property`, {
     hint: `write \`fails ${text}\` in a model, or say with \`expect\` what goes wrong`,
   });
 }

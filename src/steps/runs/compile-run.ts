@@ -12,7 +12,7 @@ import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { typeName } from "../../typed/ir/ir.js";
 import { compileExpressions } from "../compile-queries.js";
 import { interpret } from "../engine.js";
-import { notASafetyClaim, runTooLong } from "../errors/runs.js";
+import { notAClaimOfRuns, runTooLong } from "../errors/runs.js";
 import { notACondition } from "../errors/types.js";
 import type { Model } from "../model.js";
 import { programOfCopy, queryOf } from "../queries.js";
@@ -86,9 +86,11 @@ function compileLine(line: ast.RunLine, text: string, model: Model, context: Run
     return { kind: line.kind, text, span, condition: queryOf(expr, program), explain };
   }
   const claim = line.claim.text;
-  const safety = model.claims.filter((each) => isStateInvariant(each) || each.kind === "step invariant");
-  const names = [...safety.map(({ name }) => name), "deadlock"];
+  const checked = model.claims.filter(
+    (each) => isStateInvariant(each) || ["step invariant", "property"].includes(each.kind),
+  );
+  const names = [...checked.map(({ name }) => name), "deadlock"];
   const isDeclared = model.claims.some(({ name }) => name === claim);
-  if (!names.includes(claim)) errors.push(notASafetyClaim(line.claim, isDeclared, names));
+  if (!names.includes(claim)) errors.push(notAClaimOfRuns(line.claim, isDeclared, names));
   return { kind: "fails", text, span, claim };
 }

@@ -246,7 +246,7 @@ class Completion {
       case "step of a run":
         return [...this.items("step"), ...keywords("lose")];
       case "broken claim":
-        return [...visibleNames(this.analysis.resolved).filter(isSafetyClaim).map(itemOf), ...keywords(DEADLOCK)];
+        return [...visibleNames(this.analysis.resolved).filter(isClaimOfRuns).map(itemOf), ...keywords(DEADLOCK)];
       case "step or clause":
         return [...this.items("step"), ...this.#symbols("procedure"), ...keywords("says marks by else")];
       case "step or operator":
@@ -442,9 +442,10 @@ function isProperty(symbol: AnySymbol): boolean {
   return symbol.kind === "claim" && symbol.declaration.kind === "claim" && symbol.declaration.claim === "property";
 }
 
-function isSafetyClaim(symbol: AnySymbol): boolean {
+function isClaimOfRuns(symbol: AnySymbol): boolean {
   return (
-    symbol.kind === "claim" && (symbol.declaration.kind !== "claim" || symbol.declaration.claim.endsWith("invariant"))
+    symbol.kind === "claim" &&
+    (symbol.declaration.kind !== "claim" || /(invariant|property)$/.test(symbol.declaration.claim))
   );
 }
 

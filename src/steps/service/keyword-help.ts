@@ -164,7 +164,7 @@ const RANKING_HELP =
 const HELP_IN_DECLARATION: ReadonlyMap<string, string> = new Map([
   ["progress while", "`while p`: p is true from the start of the wait until the goal of the property is reached."],
   ["run until", "`until p` goes to the nearest states in which p is true. If p is true in some, it takes no step."],
-  ["run fails", "`fails A`: the claim A is false here, or was broken on the way."],
+  ["run fails", "`fails A`: the claim A was broken on the way. A property breaks if the run stops or loops here."],
   ["run with", "`with x = e` chooses the step in which `pick`, `let` or `receive` binds x to e."],
   ["model max", "`max n` bounds the search to n waiting writes in each process. The default is 6."],
   ["linearizable pick", "`pick x in S`: the call may take effect with any element. An empty S rules out the arm."],

@@ -1,19 +1,26 @@
-import { cached } from "../../../src/base/cached.js";
-import { present } from "../../../src/base/present.js";
-import { unlessThrown } from "../../../src/base/unless-thrown.js";
-import { starvedBy } from "../../../src/check/temporal/confirm-lasso.js";
-import type { Engine } from "../../../src/engine/engine.js";
-import type { Formula } from "../../../src/engine/ltl.js";
-import type { TraceStep } from "../../../src/engine/result.js";
-import { type Conjunct, type Property, TooManyCases } from "../../../src/engine/temporal.js";
-import { FaultAt, type Truth } from "../../../src/engine/transition-system.js";
-import { identify } from "../../../src/explore/stepper.js";
-import { FALSE, type Kleene, type Lasso, TRUE, truthsAlong } from "../../../src/liveness/lasso.js";
-import type { PredicateTable } from "../../../src/liveness/product.js";
-import { isSameDatum } from "../../../src/report/plain-data.js";
-import type { Walk } from "../../types.js";
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import { unlessThrown } from "../../base/unless-thrown.js";
+import { starvedBy } from "../../check/temporal/confirm-lasso.js";
+import type { Datum } from "../../engine/datum.js";
+import type { Engine } from "../../engine/engine.js";
+import type { Formula } from "../../engine/ltl.js";
+import type { Outline } from "../../engine/outline.js";
+import type { TraceStep } from "../../engine/result.js";
+import { type Conjunct, type Property, TooManyCases } from "../../engine/temporal.js";
+import { FaultAt, type Truth } from "../../engine/transition-system.js";
+import { engineFactoryOf } from "../../languages.js";
+import { FALSE, type Kleene, type Lasso, TRUE, truthsAlong } from "../../liveness/lasso.js";
+import type { PredicateTable } from "../../liveness/product.js";
+import { isSameDatum } from "../../report/plain-data.js";
+import { identify } from "../step-choices.js";
 
-/* Checks a property on the behaviours of a game, by the definitions that confirm a counterexample of a search. */
+/* Checks a property on the behaviours of a walk, by the definitions that confirm a counterexample of a search. */
+
+interface Walk {
+  readonly start: { readonly values: readonly Datum[] };
+  readonly steps: readonly { readonly step: TraceStep; readonly state: Walk["start"] | undefined }[];
+}
 
 /** `since`: the index of the state from which the behaviour repeats. It is undefined for a bad prefix. */
 export type PropertyStanding =
@@ -27,9 +34,34 @@ export type PropertyStanding =
   /** The behaviour violates the property, but fairness rules it out. */
   | { readonly kind: "unfair"; readonly since: number; readonly owed: readonly string[] }
   | { readonly kind: "holds"; readonly since: number }
-  /** The game has neither stopped nor returned to an earlier state. */
+  /** The walk has neither stopped nor returned to an earlier state. */
   | { readonly kind: "open" }
   | { readonly kind: "unchecked" };
+
+export type CheckedProperty = PropertyStanding & { readonly claim: number };
+
+/** By the indices of their properties. */
+const temporalEngines = new WeakMap<Outline, Map<string, Engine<unknown>>>();
+
+/**
+ * Checks the properties among these claims on a walk from an initial state. With `isStopped`, its last state lasts for
+ * ever. Otherwise it repeats since an earlier visit of that state.
+ */
+export function checkProperties(
+  model: Outline,
+  among: readonly number[],
+  walk: Walk,
+  { isStopped }: { readonly isStopped: boolean },
+): readonly CheckedProperty[] {
+  const claims = model.claims.flatMap(({ kind }, at) => (kind === "property" && among.includes(at) ? at : []));
+  if (claims.length === 0) return [];
+  const engines = cached(temporalEngines, model, () => new Map());
+  const path = new WalkedPath(
+    cached(engines, claims.join(), () => engineFactoryOf(model)(model, claims)),
+    walk,
+  );
+  return claims.map((claim) => ({ claim, ...path.check(claim, isStopped) }));
+}
 
 /** Returns the states of a walk as a search finds them. Their values lack the level, and the action constraints. */
 export function statesAlong<S>(engine: Engine<S>, { start, steps }: Walk): readonly S[] {
@@ -48,12 +80,12 @@ export function statesAlong<S>(engine: Engine<S>, { start, steps }: Walk): reado
   return states;
 }
 
-/** The states and moves of a game. Equal states have the same number. */
-export class GamePath<S> {
+/** The states and moves of a walk. Equal states have the same number. */
+class WalkedPath<S> {
   readonly #engine: Engine<S>;
   readonly #states: readonly S[];
   readonly #moves: Walk["steps"];
-  /** By move: for each branch out of its state, whether the player has chosen it. */
+  /** By move: for each branch out of its state, whether the walk takes it. */
   readonly #chosen = new Map<number, readonly boolean[]>();
   /** For each state, the index of the first one that equals it. */
   readonly #numbers: readonly number[];
