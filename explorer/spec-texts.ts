@@ -68,17 +68,17 @@ export function withText(spec: SpecInput, name: string, text: string): SpecInput
   return name === spec.file ? { ...spec, text } : { ...spec, files: { ...spec.files, [name]: text } };
 }
 
-/** Returns the names of the editable files whose texts differ. The editor does not keep CRLF line ends. */
+/** Returns the names of the files whose texts differ. The editor does not keep CRLF line ends. */
 export function changedFiles(spec: SpecInput, other: SpecInput): readonly string[] {
   const differ = (one: string, two: string): boolean => one.replaceAll("\r\n", "\n") !== two.replaceAll("\r\n", "\n");
-  const others = isTla(spec) ? Object.keys({ ...spec.files, ...other.files }) : [];
+  const others = Object.keys({ ...spec.files, ...other.files });
   return [
     ...(differ(spec.text, other.text) ? [spec.file] : []),
     ...others.filter((name) => name !== spec.file && differ(textOf(spec, name), textOf(other, name))),
   ];
 }
 
-/** Returns a spec with the editable texts of another one. */
+/** Returns a spec with the texts of another one. */
 export function withTextsOf(spec: SpecInput, { text, files }: SpecInput): SpecInput {
-  return { ...spec, text, ...(isTla(spec) && { files }) };
+  return { ...spec, text, ...((files ?? spec.files) && { files }) };
 }

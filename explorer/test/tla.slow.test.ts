@@ -41,9 +41,9 @@ describe("the files of TLA+ models", () => {
   it("keeps an edited configuration when a module is saved", () => {
     const original = modelOfFiles(new Map(Object.entries(FILES)));
     const page = withText(original, "Room.cfg", "edited");
-    const { spec, hasConflict } = mergeFile(page, { original }, withText(original, "Lamp.tla", "saved"));
-    expect([spec.files, hasConflict]).toEqual([{ "Room.cfg": "edited", "Lamp.tla": "saved" }, false]);
-    expect(mergeFile(page, { original }, withText(original, "Room.cfg", "saved")).hasConflict).toBe(true);
+    const { spec, conflicts } = mergeFile(page, { original }, withText(original, "Lamp.tla", "saved"));
+    expect([spec.files, conflicts]).toEqual([{ "Room.cfg": "edited", "Lamp.tla": "saved" }, []]);
+    expect(mergeFile(page, { original }, withText(original, "Room.cfg", "saved")).conflicts).toEqual(["Room.cfg"]);
   });
 
   it("colours a PlusCal algorithm as code", () => {

@@ -31,6 +31,8 @@ const PACKAGE = new URL("../../", import.meta.url);
 const SHARED_FOLDERS = { "docs/pictures/": "/manual/pictures", "specs/": "/specs", "examples/": "/examples" };
 /** Milliseconds between two reads of the files. Polling detects a save in every editor and file system. */
 const INTERVAL = 250;
+/** The page learns of this many failed reads in a row. After a single one, an editor may be replacing the file. */
+const REPORTED_FAILURE = 2;
 /** The default ports. Systems hand out higher ones to other programs, and browsers refuse some lower ones. */
 const PORTS = { first: 20_000, count: 10_000 };
 
@@ -58,19 +60,24 @@ async function exploreFile(path: string, command: ExploreCommand): Promise<void>
     .slice(0, 16);
   const server = await serve(command.port, PORTS.first + (Number.parseInt(fileId.slice(0, 8), 16) % PORTS.count));
   const { linkBase = linkBaseOfEnvironment(), hideVerdict } = command;
-  const send = (spec: ExplorerSpec | undefined): void =>
-    server.send({ spec, fileId, linkBase, verdict: hideVerdict ? "hidden" : undefined });
+  const send = (spec: ExplorerSpec | undefined, error?: string): void =>
+    server.send({ spec, fileId, linkBase, verdict: hideVerdict ? "hidden" : undefined, error });
   send(first);
   const names = dataNamesOf(first && withShortPaths(first, undefined).spec.data);
   if (names !== undefined)
     writeError(`Links and saved pages contain ${formatDataNames(names)}, unless you leave that out.\n`);
+  let latest = first;
+  let failedReads = 0;
   const timer = setInterval(async () => {
     try {
       const next = await followed.readIfChanged();
-      if (next !== undefined) send(next);
+      latest = next ?? latest;
+      if (next !== undefined || failedReads >= REPORTED_FAILURE) send(latest);
+      failedReads = 0;
     } catch (error) {
-      // An editor may be about to replace the file. If it cannot be read, the page keeps the last text.
       if (!(error instanceof CallError)) throw error;
+      failedReads += 1;
+      if (failedReads === REPORTED_FAILURE) send(latest, error.message);
     }
   }, INTERVAL);
   await showUntilStopped(server.address, command, "Saving the file updates the page.");

@@ -136,6 +136,8 @@ export class FollowedModule {
   #names: string | undefined;
   /** The stamp of each data file. These can be too large to read at each call. */
   #stamps: readonly (readonly [path: string, stamp: string])[] = [];
+  /** The compilation of the files as they were last read. It is rejected while one of them cannot be read. */
+  #compiling: Promise<FileCompilation> | undefined;
 
   constructor(
     private readonly path: string,
@@ -146,7 +148,7 @@ export class FollowedModule {
     const names = String(attempt(() => readdirSync(dirname(this.path)).filter((name) => /\.(tla|cfg)$/i.test(name))));
     const isSame = [...this.#texts].every(([path, known]) => attempt(() => readSpec(path)) === known);
     const hasSameData = this.#stamps.every(([path, known]) => stampOf(path) === known);
-    if (names === this.#names && isSame && hasSameData) return undefined;
+    if (names === this.#names && isSame && hasSameData) return this.#compiling?.then(() => undefined);
     this.#names = names;
     this.#stamps = this.#stamps.map(([path]) => [path, stampOf(path)]);
     for (const path of this.#texts.keys())
@@ -161,7 +163,8 @@ export class FollowedModule {
       this.#texts.set(path, text);
       return text;
     };
-    const compilation = await compileAnyFile(this.path, { ...this.options, mayLackConfig: true }, read);
+    this.#compiling = compileAnyFile(this.path, { ...this.options, mayLackConfig: true }, read);
+    const compilation = await this.#compiling;
     this.#stamps = (compilation.dataPaths ?? []).map((path) => [path, stampOf(path)]);
     // The page has neither the options nor the disk, so it cannot find these.
     const diagnostics = compilation.diagnostics.filter((each) => isIdleVariable(each) || /^E(144|070)/.test(each.code));

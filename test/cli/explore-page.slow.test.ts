@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContext, Page } from "playwright-core";
@@ -141,6 +141,72 @@ describe.skipIf(chromium === undefined)("the page of `everystep explore`", () =>
     writeFileSync(path, `${race}// mine`);
     await poll(() => page.evaluate("localStorage.length")).toBe(0);
     expect(await page.locator(".unsaved, .notice").count()).toBe(0);
+  });
+
+  it("keeps the edits of a part like those of the main file", async () => {
+    const folder = temporaryFolder();
+    const texts = {
+      "main.steps": 'spec S\nvar x: 0..9 = 0\ninclude "up.steps"\ninclude "claims.steps"\n',
+      "up.steps": 'part of "main.steps"\naction Up { x += 1 }\n',
+      "claims.steps": 'part of "main.steps"\ninvariant Low: x < 2\n',
+    };
+    const write = (name: string, text: string) => writeFileSync(join(folder, name), text);
+    for (const [name, text] of Object.entries(texts)) write(name, text);
+    const page = await open(await newProfile(), (await explore(join(folder, "main.steps"))).address);
+    const expectIn = async (name: string, text: string): Promise<void> => {
+      await click(page, name);
+      await expectSource(page).toBe(text.replaceAll("\n", ""));
+    };
+    const mine = `${texts["up.steps"]}// mine`;
+    await expectIn("up.steps", texts["up.steps"]);
+    await append(page, "// mine");
+    await page.reload();
+    await expectText(page, ".unsaved").toContain("The page never writes up.steps.");
+    await expectIn("up.steps", mine);
+
+    write("claims.steps", texts["claims.steps"].replace("Low", "Small"));
+    await expectVerdict(page).toBe("Fails: Small.");
+    await expectIn("up.steps", mine);
+    expect(await page.locator(".notice").count()).toBe(0);
+
+    await expectIn("main.steps", texts["main.steps"]);
+    await append(page, "// too");
+    const saved: string[] = [];
+    page.on("download", async (file) => void saved.push(readFileSync(await file.path(), "utf8")));
+    await click(page, "Download");
+    await poll(() => saved.toSorted()).toEqual([mine, `${texts["main.steps"]}// too`]);
+
+    await click(page, "Revert");
+    await expectText(page, ".offer").toContain("unsaved edits of main.steps, up.steps");
+    await expectIn("up.steps", texts["up.steps"]);
+    await append(page, "// later");
+    await click(page, "Restore");
+    await expectSource(page).toContain("// mine");
+    await expectText(page, ".offer").toContain("unsaved edits of up.steps from");
+    await click(page, "Later");
+
+    // The file is renamed, and the spec follows.
+    renameSync(join(folder, "up.steps"), join(folder, "rise.steps"));
+    await expectText(page, ".conflict").toMatch(/^up.steps has changed outside/);
+    await page.reload();
+    await expectIn("up.steps", mine);
+  });
+
+  it.each([
+    ["race.steps", race, "Fails: Alone."],
+    ["M.tla", "---- MODULE M ----\nVARIABLE x\nInit == x = 0\nNext == x' = 1\nNil == x = 0\n====", "Fails: Nil."],
+  ])("says so while %s has another name", async (name, text, verdict) => {
+    const path = join(temporaryFolder(), name);
+    writeFileSync(path, text);
+    writeFileSync(path.replace(/\w+$/, "cfg"), "INIT Init NEXT Next INVARIANT Nil");
+    const page = await open(await newProfile(), (await explore(path)).address);
+    await expectVerdict(page).toBe(verdict);
+    renameSync(path, `${path}.old`);
+    await expectText(page, ".unread").toMatch(new RegExp(`out of date.*${name}`));
+    await page.reload();
+    await expectText(page, ".unread").toContain(name);
+    renameSync(`${path}.old`, path);
+    await page.locator(".unread").waitFor({ state: "detached" });
   });
 
   it("keeps the edits of two tabs over a restart", async () => {

@@ -1,24 +1,26 @@
-import { changedFiles } from "../../spec-texts.js";
 import { deleteDraft, formatTime, unstored } from "../session/drafts.js";
-import { isDisconnected } from "../session/live.js";
+import { editedFiles } from "../session/edits.js";
+import { isDisconnected, readError } from "../session/live.js";
 import { openDraft, revert } from "../session/navigation.js";
 import type { Session } from "../session/session.js";
+import { Prose } from "../widgets/prose.jsx";
 import { download, nameOf } from "./local-files.js";
 
 /** The notices above the page that keep edits from being lost. */
 export function EditNotices({ session }: { readonly session: Session }) {
   const { edits } = session;
   const offered = edits.offered.value;
-  const name = <code>{nameOf(session.spec.value.file)}</code>;
+  const conflicts = edits.conflicts.value;
   const refused = [...unstored.value.values()];
   return (
     <>
-      {edits.origin.value?.hasConflict && edits.isUnsaved.value && (
+      {conflicts.length > 0 && (
         <div class="notice conflict" role="alert">
           <span>
-            {name} has changed outside this page. The page still shows your edits. Either choice keeps both texts.
+            <Names files={conflicts} /> {conflicts.length === 1 ? "has" : "have"} changed outside this page. The page
+            still shows your edits. Either choice keeps both texts.
           </span>
-          <button type="button" onClick={() => edits.update({ hasConflict: false })}>
+          <button type="button" onClick={() => edits.update({ conflicts: [] })}>
             Keep my edits
           </button>
           <button type="button" onClick={() => revert(session)}>
@@ -32,7 +34,7 @@ export function EditNotices({ session }: { readonly session: Session }) {
       {offered && (
         <div class="notice offer" role="status">
           <span>
-            This browser has unsaved edits of {name}
+            This browser has unsaved edits of <Names files={editedFiles(offered.spec, offered.origin.original)} />
             {offered.time > 0 && ` from ${formatTime(offered.time)}`}.
           </span>
           <button type="button" onClick={() => openDraft(session, offered)}>
@@ -59,11 +61,19 @@ export function EditNotices({ session }: { readonly session: Session }) {
             <button
               key={origin.draftId}
               type="button"
-              onClick={() => download(spec, changedFiles(spec, origin.original))}
+              onClick={() => download(spec, editedFiles(spec, origin.original))}
             >
               Download {nameOf(spec.file)}
             </button>
           ))}
+        </div>
+      )}
+      {readError.value !== undefined && (
+        <div class="notice unread" role="alert">
+          <span>
+            <b>The page and its verdict are out of date:</b> <Prose text={readError.value} />. If you have renamed the
+            file, download any edits, and start <code>everystep explore</code> with the new name.
+          </span>
         </div>
       )}
       {isDisconnected.value && (
@@ -77,13 +87,17 @@ export function EditNotices({ session }: { readonly session: Session }) {
   );
 }
 
+function Names({ files }: { readonly files: readonly string[] }) {
+  return <code>{files.map(nameOf).join(", ")}</code>;
+}
+
 /** The line below the editor while its text differs from the original. */
 export function UnsavedEdits({ session }: { readonly session: Session }) {
   if (!session.edits.isUnsaved.value) return null;
   return (
     <div class="unsaved">
       <span role="status">
-        <b>Unsaved edits.</b> The page never writes <code>{session.edits.unsaved.value.map(nameOf).join(", ")}</code>.
+        <b>Unsaved edits.</b> The page never writes <Names files={session.edits.unsaved.value} />.
       </span>
       <button type="button" onClick={() => download(session.spec.value, session.edits.unsaved.value)}>
         Download

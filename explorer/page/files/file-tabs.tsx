@@ -1,9 +1,8 @@
-import { editableFiles } from "../../spec-texts.js";
 import type { Session } from "../session/session.js";
 
 /** The files of a TLA+ model or of a spec with parts, of which the editor shows one. */
 export function FileTabs({ session }: { readonly session: Session }) {
-  const names = editableFiles(session.spec.value);
+  const names = session.edits.files.value;
   if (names.length === 1) return null;
   return (
     <nav class="tabs files" aria-label="Files">

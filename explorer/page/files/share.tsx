@@ -92,6 +92,7 @@ function Share({ session }: { readonly session: Session }) {
     [],
   );
   const reason = whyLocal(address);
+  const files = [...new Set([session.edits.file.value, ...session.edits.unsaved.value])];
   const save = (): Promise<unknown> => savePage(session).catch((thrown) => (error.value = messageOf(thrown)));
   return (
     <div class="share">
@@ -142,11 +143,11 @@ function Share({ session }: { readonly session: Session }) {
         </p>
       )}
       <div class="row">
-        <button type="button" onClick={() => download(session.spec.value, [session.edits.file.value])}>
+        <button type="button" onClick={() => download(session.spec.value, files)}>
           Download spec
         </button>
         <p>
-          The text with your edits. The page never writes <code>{nameOf(session.edits.file.value)}</code> itself.
+          The text with your edits. The page never writes <code>{files.map(nameOf).join(", ")}</code> itself.
         </p>
       </div>
     </div>

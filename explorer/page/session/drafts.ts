@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import type { SpecInput } from "../../types.js";
-import { optional, parseSpec, record, string } from "./link.js";
+import { optional, parseSpec, record, string, strings } from "./link.js";
 
 /*
  * Keeps edited texts in the browser's storage. Each draft has a key of its own, so that one tab never overwrites the
@@ -17,8 +17,8 @@ export interface Origin {
   readonly original: SpecInput;
   /** Identifies the file of `everystep explore`. */
   readonly fileId?: string | undefined;
-  /** True if the file changed under the edits, and the user has not yet chosen a text. */
-  readonly hasConflict?: boolean | undefined;
+  /** The files that have changed under their edits, until the user chooses a text. */
+  readonly conflicts?: readonly string[] | undefined;
   readonly draftId?: string | undefined;
 }
 
@@ -72,11 +72,13 @@ export function formatTime(time: number): string {
 
 /** @throws TypeError if the data is not an origin */
 export function parseOrigin(data: unknown): Origin {
-  const { original, fileId, hasConflict, draftId } = record(data);
+  const { original, fileId, conflicts, hasConflict, draftId } = record(data);
+  const spec = parseSpec(original);
   return {
-    original: parseSpec(original),
+    original: spec,
     fileId: optional(fileId, string),
-    hasConflict: hasConflict === true,
+    // A draft of a release up to 0.13.0 does not say which file has the conflict.
+    conflicts: hasConflict === true ? [spec.file, ...Object.keys(spec.files ?? {})] : optional(conflicts, strings),
     draftId: optional(draftId, string),
   };
 }

@@ -1,6 +1,6 @@
 import { computed, type ReadonlySignal, signal } from "@preact/signals";
 import { isSameDatum } from "../../../src/report/plain-data.js";
-import { changedFiles, editableFiles, textOf, withText } from "../../spec-texts.js";
+import { changedFiles, editableFiles, isConfig, textOf, withText } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import { type Draft, deleteDraft, type Origin, readDraft, readDrafts, saveDraft } from "./drafts.js";
 
@@ -16,16 +16,24 @@ export class Edits {
     return original === undefined ? [] : editedFiles(this.spec.value, original);
   });
   readonly isUnsaved = computed(() => this.unsaved.value.length > 0);
+  /** Those of them that have also changed outside the page. */
+  readonly conflicts = computed(() =>
+    this.unsaved.value.filter((name) => this.origin.value?.conflicts?.includes(name)),
+  );
+  /** The files that the editor offers. One with edits stays, even if the spec no longer includes it. */
+  readonly files = computed(() => {
+    const edited = this.unsaved.value.filter((name) => !isConfig(name));
+    return [...new Set([...editableFiles(this.spec.value), ...edited])];
+  });
 
   /** The spec after the latest fix of an error. Its check leaves the editor at that fix. */
   fixed: SpecInput | undefined;
 
   readonly #chosenFile = signal("");
   /** The name of the file that the editor shows. */
-  readonly file = computed(() => {
-    const spec = this.spec.value;
-    return editableFiles(spec).includes(this.#chosenFile.value) ? this.#chosenFile.value : spec.file;
-  });
+  readonly file = computed(() =>
+    this.files.value.includes(this.#chosenFile.value) ? this.#chosenFile.value : this.spec.value.file,
+  );
 
   /** The draft when this page last wrote or opened it. */
   #stored: SpecInput | undefined;
@@ -67,7 +75,7 @@ export class Edits {
     const ownId = stored && this.#stored && isSameText(stored.spec, this.#stored) ? stored.origin.draftId : undefined;
     if (!this.isUnsaved.peek()) {
       if (ownId !== undefined) deleteDraft(ownId);
-      if (origin.draftId !== undefined) this.update({ draftId: undefined, hasConflict: false });
+      if (origin.draftId !== undefined) this.update({ draftId: undefined, conflicts: [] });
       return;
     }
     const draftId = ownId ?? crypto.getRandomValues(new Uint32Array(2)).join("-");
@@ -84,9 +92,9 @@ export class Edits {
  */
 export function mergeFile(
   page: SpecInput,
-  { original, hasConflict = false }: Origin,
+  { original, conflicts = [] }: Origin,
   file: SpecInput,
-): { readonly spec: SpecInput; readonly hasConflict: boolean } {
+): { readonly spec: SpecInput; readonly conflicts: readonly string[] } {
   const isOtherCommand = original.model !== file.model || !isSameDatum(original.constants, file.constants);
   const { model, constants } = isOtherCommand ? file : page;
   const [differing, saved] = [changedFiles(page, file), changedFiles(original, file)];
@@ -111,12 +119,12 @@ export function mergeFile(
   };
   return {
     spec: edited.reduce((spec, name) => withText(spec, name, textOf(page, name)), followed),
-    hasConflict: edited.some((name) => hasConflict || saved.includes(name)),
+    conflicts: edited.filter((name) => conflicts.includes(name) || saved.includes(name)),
   };
 }
 
 /** A configuration that the page has proposed is no edit of an empty one. */
-function editedFiles(spec: SpecInput, original: SpecInput): readonly string[] {
+export function editedFiles(spec: SpecInput, original: SpecInput): readonly string[] {
   const isProposal = (name: string) => textOf(spec, name) === spec.proposal && textOf(original, name).trim() === "";
   return changedFiles(spec, original).filter((name) => !isProposal(name));
 }

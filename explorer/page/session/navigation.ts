@@ -38,11 +38,15 @@ const hasGivenFile = savedRun !== undefined || location.search === "?live";
 let stopFollowing: (() => void) | undefined;
 /** False while the session still has the spec of another history entry. */
 let maySave = false;
+/** The spec that stayed in the page when this entry could not be opened. Until it is edited, a reload tries again. */
+let leftOver: SpecInput | undefined;
 /** Counts the entries and files that were to be opened. Making a handout takes time, and only the latest is shown. */
 let lastRequest = 0;
 
 /** Opens the current history entry, and keeps it up to date. Resolves when the session has its spec, or an error. */
 export function startNavigation(session: Session): Promise<void> {
+  // If no spec can be opened, the empty editor still keeps what is typed into it.
+  session.edits.start({ original: session.spec.peek() }, session.spec.peek());
   addEventListener("popstate", () => openEntry(session).catch(session.reportError));
   addEventListener("beforeunload", (event) => {
     save(session);
@@ -93,9 +97,11 @@ export function openDraft(session: Session, draft: Draft): void {
     return;
   }
   save(session);
-  const { spec, hasConflict } = mergeFile(draft.spec, draft.origin, open.original);
-  session.edits.start({ ...open, draftId: draft.origin.draftId, hasConflict }, spec);
+  const { spec, conflicts } = mergeFile(draft.spec, draft.origin, open.original);
+  const hadEdits = session.edits.isUnsaved.peek();
+  session.edits.start({ ...open, draftId: draft.origin.draftId, conflicts }, spec);
   session.open(spec).catch(session.reportError);
+  if (hadEdits) session.edits.offerDraft();
 }
 
 /** Returns to the original text. The edits stay as a draft, which the page offers to restore. */
@@ -137,7 +143,8 @@ function takeEntry(session: Session): Entry {
 
 function save(session: Session): void {
   session.edits.store();
-  if (maySave) history.replaceState(takeEntry(session), "");
+  const isLeftOverEdited = leftOver !== undefined && leftOver !== session.spec.peek();
+  if (maySave || isLeftOverEdited) history.replaceState(takeEntry(session), "");
 }
 
 /** @param mayBeCalm false to keep the editor. An entry that the page has saved returns as it was. */
@@ -149,6 +156,7 @@ async function openEntry(session: Session, mayBeCalm = history.state !== null ||
   const request = ++lastRequest;
   stopFollowing?.();
   maySave = false;
+  leftOver = undefined;
   session.edits.store();
   if (isFileEntry()) return openGivenFile(session);
   const { hash } = location;
@@ -160,6 +168,7 @@ async function openEntry(session: Session, mayBeCalm = history.state !== null ||
     show(session, mayBeCalm ? entry : { ...entry, isCalm: undefined });
     if (read.origin === undefined && entry.spec.lab !== undefined) session.edits.offerDraft();
   } catch (error) {
+    if (!hasGivenFile && request === lastRequest) leftOver = session.spec.peek();
     if (!hasGivenFile || hash !== location.hash) throw error;
     history.replaceState(null, "", location.pathname + location.search);
     openGivenFile(session, `${messageOf(error)} The page shows its own file instead.`);
@@ -192,15 +201,15 @@ function showFile(session: Session, file: GivenFile, entry: Entry | undefined, i
     session.edits.offerDraft();
     return;
   }
-  const { spec, hasConflict } = mergeFile(entry.spec, entry.origin, original);
+  const { spec, conflicts } = mergeFile(entry.spec, entry.origin, original);
   const isSame = isSameDatum(spec, entry.spec);
   if (isFirst) {
-    const origin = { ...entry.origin, original, hasConflict };
+    const origin = { ...entry.origin, original, conflicts };
     show(session, { ...entry, spec, walk: isSame ? entry.walk : undefined, origin });
     if (!session.edits.isUnsaved.peek()) session.edits.offerDraft();
     return;
   }
-  session.edits.update({ original, hasConflict });
+  session.edits.update({ original, conflicts });
   if (!isSame) session.open(spec).catch(session.reportError);
 }
 
