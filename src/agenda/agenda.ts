@@ -4,7 +4,6 @@ import type { InternalOptions, Pause, PausedSearch } from "../check/options.js";
 import type { Profile } from "../check/outcome/profile.js";
 import { shortestFailureIn } from "../check/outcome/trace.js";
 import { type Clock, startClock } from "../check/progress.js";
-import { undecidedResult } from "../check/undecided-result.js";
 import type { Outline } from "../engine/outline.js";
 import { withRemarks } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
@@ -125,15 +124,11 @@ export class Agenda {
     return done;
   }
 
-  /** See `Turn.found`. A deferred find changes no share, and only counts if the first search is cut off. */
-  found(find: Find, finder: string, isDeferred = false): void {
-    const { model, options } = this;
+  /** See `Turn.found`. */
+  found(find: Find, finder: string): void {
     this.#finds.push(withFinder(find, finder));
     this.#finds.sort((one, other) => shortestFailureIn(one) - shortestFailureIn(other));
-    this.facts.hasFailure ||= !isDeferred;
-    if (!isDeferred || this.#closing.signal.aborted) return;
-    const open = undecidedResult(model, options.claims, { kind: "interrupted" }, 0);
-    options.onInterim?.(this.#amend(open, true), model, true);
+    this.facts.hasFailure = true;
   }
 
   /** Returns the result of the whole check, and reports its profile. */
@@ -281,9 +276,10 @@ export class Agenda {
     };
   }
 
+  /** A find counts however the first search has ended. A `VIEW` or an earlier violation may have kept it from that run. */
   #amend(result: CheckResult, isRunning: boolean): CheckResult {
-    if (result.cut === undefined || result.exact) return result;
     const joined = this.#finds.reduce<CheckResult>((each, find) => withNewFailures(each, find, this.model), result);
+    if (result.cut === undefined || result.exact) return joined;
     return this.#entries.reduce((each, { task }) => task.amend?.(each, isRunning) ?? each, joined);
   }
 

@@ -1,5 +1,5 @@
 import { type Bounds, isByEvents } from "../base/bounds.js";
-import { optionsOfFirst, withCaveats } from "../check/caveats.js";
+import { examineVerdicts, optionsOfFirst } from "../check/caveats.js";
 import { checkClaims } from "../check/check-claims.js";
 import { decideAfterDeadlock } from "../check/further/after-deadlock.js";
 import { isReplacement, withoutMark, withPause } from "../check/further/pauses.js";
@@ -69,7 +69,7 @@ export async function check(model: Outline, given: InternalOptions = {}): Promis
 
   const doubted = isReplacement(searched)
     ? withoutMark(searched)
-    : await agenda.time("testing what a verdict rests on", () => withCaveats(searched, model, ofFirst, clock));
+    : await agenda.time("testing what a verdict rests on", () => examineVerdicts(searched, model, ofFirst, clock));
   const renumbered = await agenda.time(RENUMBERING, () => withRenumbering(doubted, attempts));
   const pastDeadlock = await agenda.time("searching past a deadlock", () =>
     decideAfterDeadlock(renumbered, model, options, clock),

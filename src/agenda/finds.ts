@@ -3,9 +3,9 @@ import { withoutGrowth } from "../check/growth/growth.js";
 import type { Failures } from "../check/monitor/monitored.js";
 import { listStanding } from "../check/outcome/assumed.js";
 import type { Outline } from "../engine/outline.js";
-import { type HasRemarks, listRemarks } from "../engine/remark.js";
+import { type HasRemarks, listRemarks, needsAllStates, withoutRemarks } from "../engine/remark.js";
 import { joinRemarks } from "../engine/remarks/join.js";
-import type { CheckResult } from "../engine/result.js";
+import type { CheckResult, ClaimResult } from "../engine/result.js";
 
 /** The violations that a search for bugs has found, and the remarks on them. */
 export type Find = Failures & HasRemarks;
@@ -20,11 +20,13 @@ export function withFinder({ claims, faults, remarks }: Find, finder: string): F
 
 /** Adds the failures that only another search has found. */
 export function withNewFailures(result: CheckResult, find: Find, model: Outline): CheckResult {
-  const isOpen = (name: string) => result.claims.some((each) => each.name === name && each.status === "undecided");
-  const claims = find.claims.filter(({ name, status }) => status === "fails" && isOpen(name));
+  const isNew = ({ kind, name }: ClaimResult): boolean =>
+    result.claims.some((each) => each.name === name && each.status !== "not selected") &&
+    !result.claims.some((each) => each.name === name && each.kind === kind && each.status === "fails");
+  const claims = find.claims.filter((claim) => claim.status === "fails" && isNew(claim));
   const { faults } = result.faults.length > 0 ? result : find;
   if (claims.length === 0 && faults.length === result.faults.length) return result;
-  const failed = withFailures(result, { claims, faults }, model);
+  const failed = withFailures(withoutRemarks(result, needsAllStates), { claims, faults }, model);
   return { ...failed, remarks: joinRemarks(failed.remarks, listRemarks("worded", find)) };
 }
 

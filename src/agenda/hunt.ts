@@ -95,8 +95,7 @@ async function searchIfSmall(agenda: Agenda, { signal, facts, first, found }: Tu
   const beside = { options, clock, size: first, isInPause: true };
   const result = await searchBeside(checkClaims, apart, beside, { ...SMALL, claims, isVariant: true });
   const violated = result.claims.filter(({ status, trace }) => status === "fails" && trace !== undefined);
-  // A postcondition is about the search of a plain check.
-  const faults = result.postconditions ? [] : result.faults;
+  const { faults } = result;
   if (violated.length + faults.length > 0) found({ claims: violated, faults, remarks: [] }, "a short search");
   return result.cut === undefined || result.cut.kind === "max-depth" ? result : undefined;
 }

@@ -2,8 +2,9 @@
 import { CallError } from "./call-error.js";
 import type { ChosenModel, Expectation, ExpectedProof } from "./claims.js";
 import { error, type Hint, suggestionHint } from "./diagnostic.js";
-import type { Source, Span } from "./source.js";
+import { Source, type Span } from "./source.js";
 import { editDistance } from "./suggest.js";
+import { unlessThrown } from "./unless-thrown.js";
 
 const MARK = "\\* @everystep";
 const RETYPE = "write exactly this mark, with a plain space";
@@ -125,6 +126,12 @@ export function parseExpectations(source: Source, name: string): ChosenModel {
   const { expectations, proofs, isReduced } = parser;
   const span = comments[0]?.span ?? { start: 0, end: 0 };
   return { name, expectations, span, ...(proofs.length > 0 && { proofs }), ...(isReduced && { isReduced }) };
+}
+
+/** Returns the names after `within`. Comments with an error accept nothing, and only a test reports that error. */
+export function listAcceptedBounds({ name, text }: Pick<Source, "name" | "text">): readonly string[] {
+  const model = unlessThrown([CallError], () => parseExpectations(new Source(name, text), name));
+  return model?.expectations.flatMap((each) => (each.kind === "holds" ? each.within : [])) ?? [];
 }
 
 class Parser {

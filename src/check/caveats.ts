@@ -7,6 +7,7 @@ import { checkClaims } from "./check-claims.js";
 import { isCutByCaller } from "./further/search-beside.js";
 import { SearchLog } from "./further/search-log.js";
 import { answerAll } from "./further/variant-search.js";
+import { searchWithoutView } from "./further/without-view.js";
 import type { Check, CheckOptions, InternalOptions } from "./options.js";
 import { withSmallStack } from "./outcome/unfinished.js";
 import { type Clock, startClock } from "./progress.js";
@@ -26,7 +27,19 @@ export async function checkWithCaveats(
 ): Promise<CheckResult> {
   const clock = startClock(given);
   const options = optionsOfFirst(model, given);
-  return withCaveats(await checkFirst(options), model, options, clock, check);
+  return examineVerdicts(await checkFirst(options), model, options, clock, check);
+}
+
+/** Adds the search without an inexact `VIEW`, and then the caveats of the model whose search has decided. */
+export async function examineVerdicts(
+  first: CheckResult,
+  model: Outline,
+  options: InternalOptions,
+  clock: Clock,
+  check: Check = checkClaims,
+): Promise<CheckResult> {
+  const decided = await searchWithoutView(first, model, options, clock);
+  return withCaveats(decided.result, decided.model, options, clock, check);
 }
 
 /** Only the search and its caveats. */

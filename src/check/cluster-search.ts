@@ -14,7 +14,7 @@ import { StoreError } from "../search/cluster/store.js";
 import { Tracer } from "../search/cluster/trace.js";
 import type { SearchEvent } from "../search/packed/checkpoint.js";
 import type { Arrival } from "../search/path.js";
-import { withCaveats } from "./caveats.js";
+import { examineVerdicts } from "./caveats.js";
 import { checkClaims } from "./check-claims.js";
 import { checkWith } from "./check-once.js";
 import { decideAfterDeadlock } from "./further/after-deadlock.js";
@@ -72,7 +72,7 @@ export async function checkOnCluster(
   };
   const clock = startClock(options);
   const searched = await checkClaims(model, local, checkRemotely);
-  const doubted = await withCaveats(searched, model, local, clock);
+  const doubted = await examineVerdicts(searched, model, local, clock);
   return decideAfterDeadlock(doubted, model, local, clock);
 }
 

@@ -119,16 +119,16 @@ export async function compileTest(
     : [];
   const compilation = await compileTlaFile(path, { library, allowRead, env, memory, claims, varying }, readText);
   refuseMarksInModules(compilation);
-  const constraints = compilation.model?.constraints.map(({ name }) => name);
+  const bounds = compilation.model?.constraints.map(({ name }) => name).concat(config?.view?.text ?? []);
   for (const each of named) {
     const unknown = compilation.diagnostics.find(
       ({ code, message }) => code === UNKNOWN_TLA_CLAIM && message.endsWith(`\`${each.claim}\``),
     );
     if (unknown !== undefined) throw wrongExpectation(source, each.span, unknown.message, unknown.hint);
     for (const name of "within" in each ? each.within : []) {
-      if (constraints === undefined || constraints.includes(name)) continue;
-      const message = `the configuration has no constraint \`${name}\``;
-      throw wrongExpectation(source, each.span, message, suggestionHint(name, constraints));
+      if (bounds === undefined || bounds.includes(name)) continue;
+      const message = `the configuration has no constraint or \`VIEW\` \`${name}\``;
+      throw wrongExpectation(source, each.span, message, suggestionHint(name, bounds));
     }
   }
   const afterSearch = config ? [...config.postconditions, ...config.possible].map(({ text }) => text) : [];

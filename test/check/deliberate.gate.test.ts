@@ -213,12 +213,15 @@ describe("a definition that is not checked", () => {
   });
 });
 
-it("the verdict names a view, which stays a finding", async () => {
-  const result = await check(moduleOf("VARIABLE x Init == x = 0 Next == x' = x + 1 V == x % 2", "VIEW V"));
+it("the verdict names an accepted view, which stays a finding", async () => {
+  const text = "VARIABLE x Init == x = 0 Next == x' = x + 1 V == x % 2 Safe == x >= 0";
+  const config = "VIEW V INVARIANT Safe\n\\* @everystep holds Safe within V";
+  const result = await check(moduleOf(text, config), { maxStates: 100 });
   expect(toReleasedFields(result).findings).toMatchObject([{ kind: "view assumed" }]);
-  expect(formatCheck(result, REPORT)).toContain("was visited, up to the `VIEW` V.");
-  expect(formatCheck(result, REPORT)).not.toContain("Findings");
-  expect(formatCheck(result, { ...REPORT, strict: true })).toContain("Findings");
+  expect(formatCheck(result, REPORT)).toContain(
+    "Holds within V: every reachable state was visited, up to the `VIEW` V.",
+  );
+  expect(formatCheck(result, REPORT)).toContain("but it hides `x`");
 });
 
 describe("a brief report of TLA+", () => {

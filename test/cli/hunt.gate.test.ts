@@ -96,7 +96,6 @@ ${verdict}Next: Check the model without \`--hunt\`. Only that gives a verdict.
   });
 
   it("ignores a view, and obeys --max-depth", () => {
-    expect(everystep(["check", "A.tla", "--workers", "1"], { cwd }).status).toBe(0);
     expect(hunt("A.tla")).toMatchObject({ status: 1, stdout: expect.stringContaining("fails after 9 steps") });
     expect(hunt("A.tla --max-depth 9").status).toBe(3);
     expect(hunt("A.tla --max-depth 10").status).toBe(1);

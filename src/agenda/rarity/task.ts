@@ -53,8 +53,6 @@ export class RarityTask implements Task {
     const agenda = this.#agenda;
     const { model, options } = agenda;
     this.#searches ??= listModels(model, options.claims).map((each) => new RaritySearch(each, options));
-    // A `VIEW` may hide the run from the first search, whose verdict has to stay.
-    const isDeferred = !options.hunt && languageOf(model).maySearchAgain?.(model) === false;
     const pace = pacer();
     let done = 0;
     while (done < most && isWanted()) {
@@ -62,7 +60,7 @@ export class RarityTask implements Task {
       if (search === undefined) break;
       const { work } = search;
       const find = await search.advance(agenda.clock.secondsLeft());
-      if (find !== undefined) agenda.found(find, FINDER, isDeferred);
+      if (find !== undefined) agenda.found(find, FINDER);
       done += search.work - work;
       await pace();
     }

@@ -1,5 +1,6 @@
 import { asUnsupported } from "../../engine/abi/unsupported.js";
 import type { Outline } from "../../engine/outline.js";
+import { listRemarks } from "../../engine/remark.js";
 import { fromReleased, type ReleasedCheck, toReleasedCheck } from "../../engine/remarks/released-fields.js";
 import type { CheckResult } from "../../engine/result.js";
 import { engineFactoryOf } from "../../languages.js";
@@ -45,8 +46,10 @@ export class SearchLog {
     if (from?.head.log === undefined) return;
     const reason = "it is of another spec, or of other claims or limits";
     if (from.head.log.check !== this.#identify()) throw from.foreign?.(reason) ?? from.damaged(reason);
-    for (const { name, result, standstill = "unknown", isFinal } of from.head.log.earlier)
-      this.#entries.set(name, { name, result: { ...fromReleased(result as ReleasedCheck), standstill }, isFinal });
+    for (const { name, result: stored, standstill = "unknown", isFinal } of from.head.log.earlier) {
+      const result = { ...fromReleased(stored as ReleasedCheck), standstill };
+      if (!trustsView(result)) this.#entries.set(name, { name, result, isFinal });
+    }
   }
 
   has(name: string): boolean {
@@ -124,6 +127,13 @@ export class SearchLog {
     ]);
     return this.#identity;
   }
+}
+
+/** Release 0.13.0 let claims hold under a view that is not exact. Such a search is repeated. */
+function trustsView(result: CheckResult): boolean {
+  const view = listRemarks("finding", result).find((each) => each.code === "view assumed");
+  if (view === undefined || !result.exact || result.gaps !== undefined) return false;
+  return !result.claims.some(({ within }) => "name" in view && within.includes(view.name));
 }
 
 function toEarlierSearch({ name, result, isFinal }: Entry): EarlierSearch {

@@ -1,4 +1,5 @@
 import type { Engine } from "../../engine/engine.js";
+import type { InexactView } from "../../engine/language.js";
 import { isOverlap } from "../../engine/memory/buffers.js";
 import type { Outline } from "../../engine/outline.js";
 import { type Gap, gapsOf } from "../../engine/remarks/gap.js";
@@ -37,6 +38,8 @@ export interface Coverage {
   readonly hasOverlap?: boolean;
   /** The constraints outside of which no state was expanded. */
   readonly assumed: readonly string[];
+  /** The name of a `VIEW` that is not exact, if the model accepts it. */
+  readonly acceptedView?: string | undefined;
   /** The reductions that left out states. */
   readonly reductions: readonly { readonly name: string; readonly isVerified: boolean }[];
   /** Those that concern the claim. */
@@ -69,7 +72,8 @@ export function grantHolds(evidence: Evidence): Granted | Withheld {
     const outside = `no behaviour inside ${within.join(" and ")} violates it, but others continue outside`;
     return { status: "undecided", reason: outside, isUnrefutedInside: true };
   }
-  return { status: within.length === 0 ? "holds" : "holds within", within } as Granted;
+  const bounds = "acceptedView" in evidence && evidence.acceptedView ? [...within, evidence.acceptedView] : within;
+  return { status: bounds.length === 0 ? "holds" : "holds within", within: bounds } as Granted;
 }
 
 function findGap(evidence: Evidence): string | undefined {
@@ -105,6 +109,7 @@ export function coverageOf<S>(engine: Engine<S>, search: SearchResult<S>, claim?
   const { model } = engine;
   const { counters, symmetry } = search;
   const isVerified = symmetry?.obstacle === undefined && search.isSymmetryVerified === true;
+  const view = inexactViewOf(model, search);
   return {
     of: "states",
     hasAllInitialStates: counters.hasAllInitialStates,
@@ -112,13 +117,20 @@ export function coverageOf<S>(engine: Engine<S>, search: SearchResult<S>, claim?
     isComplete: counters.end === "exhausted" && counters.unexplored === 0,
     hasOverlap: search.verdicts.faults.some(({ fault }) => isOverlap(fault)),
     assumed: cuttingConstraints(model, search),
+    acceptedView: view?.isAccepted ? view.name : undefined,
     reductions: symmetry === undefined ? [] : [{ name: "symmetry", isVerified }],
     gaps: gapsOf(claim, gapsOfSearch(engine, search)),
   };
 }
 
 export function gapsOfSearch<S>(engine: Engine<S>, search: SearchResult<S>): readonly Gap[] {
-  return engine.gaps?.((search.evaluations ?? engine.counters).arms ?? []) ?? [];
+  const gaps = engine.gaps?.((search.evaluations ?? engine.counters).arms ?? []) ?? [];
+  const view = inexactViewOf(engine.model, search);
+  return view === undefined || view.isAccepted ? gaps : [...gaps, view.gap];
+}
+
+function inexactViewOf<S>(model: Outline, { counters }: SearchResult<S>): InexactView | undefined {
+  return counters.end === "exhausted" ? model.language?.inexactView?.(model) : undefined;
 }
 
 /** Returns the names of the constraints that exclude states. */

@@ -1,8 +1,10 @@
 import { present } from "../../base/present.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
+import { checkAssumptions } from "../engine/conditions.js";
 import { effectsInSearch, isPrint } from "../engine/findings.js";
 import { Machine } from "../engine/machine.js";
 import type { TlaModel } from "../engine/model.js";
+import { isWriting } from "../evaluate/index.js";
 import { Heap } from "../values/index.js";
 import { controlFlowOf } from "./control-flow.js";
 import { type DeadLocal, findDeadLocals, observedVariables } from "./dead-locals.js";
@@ -35,6 +37,8 @@ export function copyApart(model: TlaModel): TlaModel {
   const spec = specWithResets(model.spec.input, options);
   const machine = new Machine(spec, Heap.create(spec.order), options);
   for (const offset of model.machine.randomCalls.offsets) machine.randomCalls.onDraw(offset);
+  // The assumptions give the registers their first values.
+  if (mayObserveSearch(machine) && !isWriting(spec)) checkAssumptions(machine);
   return { ...model, spec, machine };
 }
 

@@ -10,7 +10,7 @@ import type { Span } from "../../base/source.js";
 import { buildersAt } from "../builders.js";
 import type { Declaration, Expr, Name, Parameter, Spec, SpecInput } from "../core.js";
 import type { MachineOptions } from "../engine/machine.js";
-import { specOf } from "../modules/index.js";
+import { specOf, withChanges } from "../modules/index.js";
 import { type BranchTree, type Conjunct, type Fork, variablesSetBy } from "./branch-tree.js";
 import { controlFlowOf, type LabelledAction, newEntryOf } from "./control-flow.js";
 import { type DeadLocal, type Edge, findDeadLocals } from "./dead-locals.js";
@@ -22,7 +22,7 @@ export function specWithResets(
   input: SpecInput,
   { resets: names = [], hasNewResets, isUntimed, ignoresView }: MachineOptions,
 ): Spec {
-  const loaded = ignoresView ? { ...specOf(input), view: undefined } : specOf(input);
+  const loaded = ignoresView ? withChanges(specOf(input), { view: undefined, postconditions: [] }) : specOf(input);
   dropUnreadWrites(loaded);
   const spec = isUntimed ? splitTimeBounds(loaded).spec : loaded;
   if (names.length === 0) return spec;

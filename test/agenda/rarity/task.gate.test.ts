@@ -52,16 +52,9 @@ const findersIn = ({ claims, faults }: CheckResult) => [...claims, ...faults].fl
 it.each([
   ["Large_hidden.cfg", "Few"],
   ["Large_assert.cfg", "assert"],
-])("the find under the view of %s counts only after a cut", async (name, failure) => {
-  const news: unknown[] = [];
+])("the find under the view of %s counts, whether or not the first search is complete", async (name, failure) => {
   const { counts } = await check(small(name));
-  const whole = await checkWithRarity(small(name), { onInterim: (_, __, isDeferred) => news.push(isDeferred) });
-  expect(whole).toMatchObject({
-    finds: [failure],
-    result: { status: "holds", counts, faults: [] },
-    facts: { hasFailure: false },
-  });
-  expect(news).toEqual([true]);
+  expect(await checkWithRarity(small(name))).toMatchObject({ finds: [failure], result: { status: "fails", counts } });
   for (const options of [until(500), { maxStates: 500 }]) {
     vi.restoreAllMocks();
     const { result } = await checkWithRarity(small(name), options);
@@ -73,7 +66,7 @@ const WIDE = `VARIABLES x, n\nInit == x = 0 /\\ n = 0
 Next == (x < 999 /\\ x' \\in {(2 * x + 1) % 1000, (2 * x + 2) % 1000} /\\ n' = n + 1) \\/ (x = 999 /\\ UNCHANGED <<x, n>>)
 Shown == x\nFew == n < 40\nEarly == x # 998\nPost == TRUE`;
 
-it("a search that ends at its own violation gets no failure that the view hides", async () => {
+it("a search that ends at its own violation keeps the find of another claim", async () => {
   const load = () =>
     moduleOf(
       WIDE.replace("x # 998", "~(x = 998 /\\ n = 9)").replace("n < 40", "n < 11"),
@@ -81,13 +74,25 @@ it("a search that ends at its own violation gets no failure that the view hides"
     );
   const expected = listFailures(await check(load()));
   const { result, finds } = await checkWithRarity(load());
-  expect([finds, expected, listFailures(result)]).toEqual([["Few"], ["Early"], ["Early"]]);
+  expect([finds, expected, listFailures(result)]).toEqual([["Few"], ["Early"], ["Few", "Early"]]);
 });
 
-it("a find never ends a search with a postcondition", async () => {
-  const { result, finds, facts } = await checkWithRarity(moduleOf(WIDE, "INVARIANT Few POSTCONDITION Post"), {}, true);
-  expect([finds, facts.hasFailure, findersIn(result)]).toEqual([["Few"], false, []]);
+it("a find counts beside a postcondition, and a finite search keeps its trace", async () => {
+  const { result, finds, facts } = await checkWithRarity(moduleOf(WIDE, "INVARIANT Few POSTCONDITION Post"));
+  expect([finds, facts.hasFailure, findersIn(result)]).toEqual([["Few"], true, []]);
   expect(result.claims.find(({ name }) => name === "Few")?.trace?.states).toHaveLength(41);
+});
+
+it("a find counts under an accepted view that is too large for a search without it", async () => {
+  const load = () =>
+    moduleOf(
+      `VARIABLES a, b, n\nInit == a \\in 0..319 /\\ b \\in 0..319 /\\ n = 0
+Next == n' = n + 1 /\\ UNCHANGED <<a, b>>\nShown == <<a, b>>\nFew == n < 2`,
+      "VIEW Shown INVARIANT Few\n\\* @everystep holds Few within Shown",
+    );
+  expect(await check(load())).toMatchObject({ status: "holds", counts: { states: 102_400 } });
+  const { result } = await checkWithRarity(load());
+  expect([result.status, result.exact, findersIn(result)]).toEqual(["fails", true, [FINDER]]);
 });
 
 it("a find never ends a finite search, which keeps its counts and its trace", async () => {
@@ -142,10 +147,8 @@ it.each<[string, InternalOptions]>([
   ["without spare memory", { memory: 1e12, resident: () => 6e11 }],
   ["before a limit on states is reached", { maxStates: 5000 }],
 ])("it does not run %s", async (_, options) => {
-  expect(await checkWithRarity(small("Large_hidden.cfg"), options)).toMatchObject({
-    hasRun: false,
-    result: { status: "holds" },
-  });
+  const { hasRun, result } = await checkWithRarity(small("Large_hidden.cfg"), options);
+  expect([hasRun, result.exact, findersIn(result)]).toEqual([false, true, []]);
 });
 
 it.each<InternalOptions>([{ maxDepth: 15 }, { claims: ["Natural"], ...until(500) }])("it obeys %o", async (options) => {
@@ -157,5 +160,9 @@ it("it ends silently if memory or the stack runs out", async () => {
   vi.spyOn(Ground.prototype, "clear").mockImplementation(() => {
     throw new RangeError("Array buffer allocation failed");
   });
-  expect(await checkWithRarity(small("Large_hidden.cfg"))).toMatchObject({ hasRun: true, result: { status: "holds" } });
+  expect(await checkWithRarity(small("Large_hidden.cfg"))).toMatchObject({
+    hasRun: true,
+    finds: [],
+    result: { exact: true },
+  });
 });

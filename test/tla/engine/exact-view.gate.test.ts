@@ -270,8 +270,13 @@ it("the note says that errors are not checked, if the view hides a variable", ()
   expect(remarkWith("vars")).toHaveProperty("message", expect.stringMatching(/what it hides$/));
 });
 
-it.each(["x % 2", "<<x, h % 2>>", "{x, g}", "IF h = 0 THEN x ELSE g"])("the view %s is never exact", (view) => {
-  expect(remarkOf(moduleOf({ view }).model)).toMatchObject({ code: "view assumed", name: "V" });
+it.each(["x % 2", "<<x % 2, h>>", "{x, g}", "IF h = 0 THEN x ELSE g"])("the view %s hides x", (view) => {
+  const { model } = moduleOf({ view, claims: "I == x < 2", config: "INVARIANT I" });
+  expect(remarkOf(model)).toMatchObject({ code: "view assumed", message: expect.stringContaining("hides `x`") });
+});
+
+it.each(["<<x, h % 2>>", '<<vars, TLCGet("level") % 2>>'])("the other parts of the view %s leave it exact", (view) => {
+  expect(remarkOf(moduleOf({ view, claims: "I == x < 2", config: "INVARIANT I" }).model).code).toBe("view exact");
 });
 
 it("an exact view passes `--strict`, and the verdict still names it", async () => {
@@ -281,10 +286,10 @@ it("an exact view passes `--strict`, and the verdict still names it", async () =
   expect(formatHeadline(result, plain, false, [])).toContain("was visited, up to the `VIEW` V.");
 });
 
-it("a view that hides a read keeps its status, and fails `--strict`", async () => {
-  const result = await check(moduleOf({ step: "h < 3 /\\ h' = h + 1" }).model);
+it("a view that hides a read gives no verdict", async () => {
+  const result = await check(moduleOf({ step: "h >= 0 /\\ h' = h + 1" }).model, { maxStates: 100 });
   expect(toReleasedFields(result).findings).toMatchObject([{ kind: "view assumed", name: "V" }]);
-  expect([result.status, strictStatusOfCheck(result, [])]).toEqual(["holds", "fails"]);
+  expect([result.status, result.exact]).toEqual(["incomplete", true]);
 });
 
 it("a history variable of a PlusCal algorithm is only written", async () => {

@@ -41,6 +41,7 @@ function randomModule(seed: number): { readonly body: string; readonly config: s
   const body = `VARIABLES x, y, h, s
 vars == <<x, y, h, s>>
 V == <<x, y>>
+Finer == <<x, y, h % 2>>
 Old == h
 Call(F(_)) == F(0)
 Set(v, e) == v' = e
@@ -58,21 +59,21 @@ Bound == ${test()} \\/ x = 0`;
   return { body, config: `SPECIFICATION Spec INVARIANT Inv PROPERTY Moves Live ${bound}` };
 }
 
-it("an exact view has the verdicts of the search without it", async () => {
-  const counts = { exact: 0, smaller: 0, noted: 0, misleading: 0 };
+it("a small search under any view has the verdicts of the search without it", async () => {
+  const counts = { exact: 0, smaller: 0, noted: 0, inexact: 0 };
   for (let seed = 0; seed < MODULES; seed++) {
     const { body, config } = randomModule(seed);
     const modelWith = (view: string) => modelOf(body, "", { config: { name: "M.cfg", text: `${config} ${view}` } });
-    const model = modelWith("VIEW V");
+    const model = modelWith(seed % 4 === 0 ? "VIEW Finer" : "VIEW V");
     const { machine, spec } = model as TlaModel;
     const options = { continue: true, engine: "reference" } as const;
     const [viewed, whole] = [await check(model, options), await check(modelWith(""), options)];
     const [verdicts, expected] = [viewed, whole].map((each) => [each.status, statuses(each), each.faults.length > 0]);
+    expect(verdicts, `${body}\n${config}`).toEqual(expected);
     if (remarkOnView(machine, present(spec.view)).code !== "view exact") {
-      if (JSON.stringify(verdicts) !== JSON.stringify(expected)) counts.misleading += 1;
+      counts.inexact += 1;
       continue;
     }
-    expect(verdicts, `${body}\n${config}`).toEqual(expected);
     counts.exact += 1;
     if (viewed.counts.states < whole.counts.states) counts.smaller += 1;
     if (hasRemark(viewed, "view exact")) counts.noted += 1;

@@ -50,9 +50,9 @@ describe("VIEW", () => {
     NotThree == last # 3
     NotOne == last # 1`;
 
-  test("keeps the first state with each view, and says so", async () => {
+  test("keeps the first state with each view, and leaves the others to a search without it", async () => {
     const result = await checkBoth(modelOf(body, "VIEW Seen INVARIANT NotThree"));
-    expect([result.counts.states, result.status, kinds(result)]).toEqual([4, "holds", ["view assumed"]]);
+    expect([result.counts.states, result.status, kinds(result)]).toEqual([4, "fails", ["view assumed"]]);
     expect((await checkBoth(modelOf(body, "VIEW Seen INVARIANT NotOne"))).status).toBe("fails");
   });
 

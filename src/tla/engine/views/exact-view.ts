@@ -1,9 +1,21 @@
+import { cached } from "../../../base/cached.js";
+import { listAcceptedBounds } from "../../../base/config-expectations.js";
 import type { Span } from "../../../base/source.js";
 import type { Finding } from "../../../engine/finding.js";
+import type { InexactView } from "../../../engine/language.js";
 import { type DetailedRemark, remarkOn } from "../../../engine/remark.js";
 import type { Declaration, Expr, Named } from "../../core.js";
 import { childTermsOf } from "../../evaluate/children.js";
-import { is, nativeNameOf, part, reachedBy, type Term, type TermOf, variableOf } from "../../evaluate/index.js";
+import {
+  is,
+  isWriting,
+  nativeNameOf,
+  part,
+  reachedBy,
+  type Term,
+  type TermOf,
+  variableOf,
+} from "../../evaluate/index.js";
 import { unrepeatableCall } from "../findings.js";
 import type { Machine } from "../machine.js";
 import { originsOf } from "../origins.js";
@@ -23,50 +35,85 @@ const UNCHECKED = "Errors in hidden variables are not checked, such as a wrong t
  *
  * @param isFinished true if a search has visited all views
  */
-export function remarkOnView(machine: Machine, { name, expr }: Named, isFinished = true): Finding | DetailedRemark {
-  const { spec, evaluator } = machine;
-  const assumed = { code: "view assumed", name, span: expr.span } as const;
-  const listed = listedVariables(machine, evaluator.term(expr));
-  if (listed === undefined) return assumed;
-  const hidden = spec.variables.filter((each) => !listed.includes(each));
-  const obstacle = hidden.length === 0 ? undefined : findObstacle(machine, hidden, isFinished);
+export function remarkOnView(machine: Machine, view: Named, isFinished = true): Finding | DetailedRemark {
+  const { name, expr } = view;
+  const obstacle = isFinished ? obstacleAfterSearch(machine, view) : findObstacle(machine, view, { isFinished });
   if (obstacle !== undefined) {
     const checked = `only one state with each value of the \`VIEW\` ${name} was checked and expanded`;
-    return { ...assumed, span: obstacle.span, message: `${checked}, but ${obstacle.clause}` };
+    return { code: "view assumed", name, span: obstacle.span, message: `${checked}, but ${obstacle.clause}` };
   }
   const exact = `the \`VIEW\` ${name} is exact: no guard, claim or listed variable depends on what it hides`;
-  const message = hidden.length === 0 ? exact : `${exact}. ${UNCHECKED}`;
+  const message = hiddenBy(machine, view).length === 0 ? exact : `${exact}. ${UNCHECKED}`;
   return { ...remarkOn("view exact", { claims: [], span: expr.span, message }), details: { view: name } };
 }
 
-/** Undefined unless the view is a variable, or a tuple or record of such views. */
-function listedVariables(machine: Machine, view: Term): readonly Declaration[] | undefined {
-  const term = machine.evaluator.resolve(view);
-  const variable = variableOf(term.expr);
-  if (variable !== undefined) return [variable];
-  if (!is(term, "tuple") && !is(term, "record")) return undefined;
-  const parts = childTermsOf(term).map((each) => listedVariables(machine, each));
-  return parts.every((each) => each !== undefined) ? parts.flat() : undefined;
+/** See `Language.inexactView`. `everystep tlc` trusts a view, as TLC does. */
+export function inexactViewOf(machine: Machine): InexactView | undefined {
+  const { spec, options, behaviour, claims } = machine;
+  if (spec.view === undefined || behaviour === undefined || options.staysInConstraints) return undefined;
+  const obstacle = obstacleAfterSearch(machine, spec.view);
+  if (obstacle === undefined) return undefined;
+  const { name, expr } = spec.view;
+  const missing = obstacle.variables.map((each) => `\`${each.name}\``).join(", ");
+  const claim = claims[0]?.name;
+  const accept = `Only if states with the same view behave alike, add \`\\* @everystep holds ${claim} within ${name}\``;
+  const gap = {
+    code: "view assumed",
+    reason: `the \`VIEW\` ${name} hides ${missing}, on which a step or claim may depend`,
+    repair: `Add ${missing} to the \`VIEW\` ${name}.${claim === undefined ? "" : ` ${accept} to the configuration.`}`,
+  };
+  const isAccepted = listAcceptedBounds(spec.input.config).includes(name);
+  return { name, span: expr.span, gap, isAccepted, isWriting: isWriting(spec) };
+}
+
+/** Returns the variables that are whole parts of a term, through tuples and records. Other parts are undefined. */
+function listParts(machine: Machine, whole: Term): readonly (Declaration | undefined)[] {
+  const term = machine.evaluator.resolve(whole);
+  if (!is(term, "tuple") && !is(term, "record")) return [variableOf(term.expr)];
+  return childTermsOf(term).flatMap((each) => listParts(machine, each));
+}
+
+/** A part that is no variable can only keep more states apart. */
+function hiddenBy(machine: Machine, { expr }: Named): readonly Declaration[] {
+  const listed = listParts(machine, machine.evaluator.term(expr));
+  return machine.spec.variables.filter((each) => !listed.includes(each));
+}
+
+interface Obstacle {
+  readonly span: Span;
+  readonly clause: string;
+  /** The hidden variables that it concerns. */
+  readonly variables: readonly Declaration[];
+}
+
+const obstacles = new WeakMap<Machine, { readonly obstacle: Obstacle | undefined }>();
+
+function obstacleAfterSearch(machine: Machine, view: Named): Obstacle | undefined {
+  return cached(obstacles, machine, () => ({ obstacle: findObstacle(machine, view, { isFinished: true }) })).obstacle;
 }
 
 type SubscriptTest = (subscript: Term) => boolean;
 
-function findObstacle(
-  machine: Machine,
-  hidden: readonly Declaration[],
-  isFinished: boolean,
-): { span: Span; clause: string } | undefined {
+function findObstacle(machine: Machine, view: Named, { isFinished }: { isFinished: boolean }): Obstacle | undefined {
+  const hidden = hiddenBy(machine, view);
+  if (hidden.length === 0) return undefined;
   const readWith = (isLikeView: SubscriptTest) => findRead(machine, new HiddenReads(machine, hidden), isLikeView);
   const hasAllListed = (subscript: Term): boolean => {
-    const own = listedVariables(machine, subscript);
-    return machine.spec.variables.every((each) => own && (own.includes(each) || hidden.includes(each)));
+    const own = listParts(machine, subscript);
+    const isCovered = (each: Declaration): boolean => own.includes(each) || hidden.includes(each);
+    return !own.includes(undefined) && machine.spec.variables.every(isCovered);
   };
   const first = readWith(() => false);
   const read =
     readWith(hasAllListed) ?? (first && (!isFinished || mayWriteUnseen(machine, hidden)) ? first : undefined);
-  if (read !== undefined) return { span: read.span, clause: `it hides \`${read.variable.name}\`, which ${read.use}` };
+  if (read !== undefined) {
+    const { span, variable, use } = read;
+    return { span, clause: `it hides \`${variable.name}\`, which ${use}`, variables: [variable] };
+  }
   const call = unrepeatableCall(machine) ?? reachedBy(machine.spec.postconditions).find(mayCountStates);
-  return call && { span: call.span, clause: `\`${nativeNameOf(call)}\` may depend on which states are visited` };
+  if (call === undefined) return undefined;
+  const clause = `\`${nativeNameOf(call)}\` may depend on which states are visited`;
+  return { span: call.span, clause, variables: hidden };
 }
 
 function mayCountStates(call: Expr): boolean {

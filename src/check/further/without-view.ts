@@ -1,0 +1,90 @@
+import { present } from "../../base/present.js";
+import type { Outline } from "../../engine/outline.js";
+import { listRemarks, needsAllStates, remarkOn, withoutRemarks, withRemarks } from "../../engine/remark.js";
+import type { CheckResult } from "../../engine/result.js";
+import { languageOf } from "../../languages.js";
+import { checkClaims } from "../check-claims.js";
+import type { InternalOptions, PausedSearch } from "../options.js";
+import { listUnrefuted, withUnfinished } from "../outcome/unfinished.js";
+import type { Clock } from "../progress.js";
+import { isReplacement, withoutMark } from "./pauses.js";
+import { isCutByCaller, searchBeside } from "./search-beside.js";
+
+/*
+ * A `VIEW` that is not exact can hide a violation. So a short complete search under such a view is followed by one
+ * without it. The result keeps the counts of the first search, which are those of TLC.
+ */
+
+const MAX_STATES = 100_000;
+const SPARE_DEPTH = 5000;
+const STEPS_PER_LOOK = 2000;
+const SEARCH = "the search without the `VIEW`";
+
+/** Returns the joined result, and the model whose search gave its verdicts. */
+export async function searchWithoutView(
+  first: CheckResult,
+  model: Outline,
+  options: InternalOptions,
+  clock: Clock,
+): Promise<{ readonly result: CheckResult; readonly model: Outline }> {
+  const language = languageOf(model);
+  const isShort = first.exact && first.cut === undefined && first.counts.states < MAX_STATES;
+  const view = isShort ? language.inexactView?.(model) : undefined;
+  if (view === undefined || view.isWriting) return { result: first, model };
+
+  if (!options.hasOtherVersion) options.onProvisional?.(withUnfinished(first, SEARCH, listUnrefuted(first)));
+  await options.reclaimMemory?.();
+  const unviewed = present(language.apart?.(model));
+  const beside = { options, clock, size: first, activity: "searching without the view" };
+  const found = await searchBeside(checkClaims, unviewed, beside, {
+    searchName: "without view",
+    why: options.why,
+    maxStates: Math.min(MAX_STATES, options.maxStates ?? MAX_STATES),
+    // The look at a partial graph has a limit of time, not of work.
+    isTemporalAtEnd: true,
+    stepsPerTurn: STEPS_PER_LOOK,
+    pauses: [async (search) => endIfStatesGrow(search, first)],
+  }).then((each) => (isReplacement(each) ? withoutMark(each) : each));
+  const isComplete = found.exact && found.cut === undefined;
+  const joined = isComplete ? withVerdictsOf(found, first) : withFailuresOf(found, first);
+  const message = `the \`VIEW\` ${view.name} is not exact, and a search without it ${describeOutcome(found)}`;
+  const noted = withRemarks(joined, [remarkOn("search without view", { claims: [], span: view.span, message })]);
+  const open = joined.status !== "fails" && isCutByCaller(found.cut, options) ? listUnrefuted(joined) : [];
+  const result = { ...withUnfinished(noted, SEARCH, open), seconds: clock.totalSeconds() };
+  return { result, model: isComplete ? unviewed : model };
+}
+
+/** The states of a hidden log that gains an element with each step would take quadratic time and memory. */
+function endIfStatesGrow({ counts, findGrowth, result }: PausedSearch, first: CheckResult): CheckResult | undefined {
+  if (counts.depth < first.counts.depth + SPARE_DEPTH) return undefined;
+  const isGrowing = listRemarks("note", { remarks: findGrowth() }).some(({ details }) => details?.gainsElements);
+  return isGrowing ? { ...result(), cut: { kind: "max-states", limit: counts.states } } : undefined;
+}
+
+function describeOutcome({ exact, cut, status, counts }: CheckResult): string {
+  const states = `${counts.states.toLocaleString("en-US")} ${counts.states === 1 ? "state" : "states"}`;
+  if (exact && cut === undefined) return `has decided the claims, with ${states}`;
+  return status === "fails" ? "has found a violation" : `was cut off after ${states}, and has found no violation`;
+}
+
+/** Postconditions are about the first search. */
+function withVerdictsOf(found: CheckResult, { counts, postconditions, faults: ofFirst, rejection }: CheckResult) {
+  const faults = postconditions === undefined || found.faults.length > 0 ? found.faults : ofFirst;
+  const status = faults.length > 0 ? "fails" : found.status;
+  return {
+    ...found,
+    status,
+    counts,
+    faults,
+    ...(postconditions && { postconditions }),
+    ...(rejection && { rejection }),
+  };
+}
+
+function withFailuresOf(found: CheckResult, first: CheckResult): CheckResult {
+  if (found.status !== "fails") return first;
+  const claims = first.claims.map((claim, at) => (found.claims[at]?.status === "fails" ? found.claims[at] : claim));
+  const { faults } = found.faults.length > 0 ? found : first;
+  // The trace may take a step that the first search has never taken.
+  return { ...withoutRemarks(first, needsAllStates), status: "fails", claims, faults };
+}

@@ -1,0 +1,135 @@
+import { describe, expect, it } from "vitest";
+import { check } from "../../src/agenda/check.js";
+import { present } from "../../src/base/present.js";
+import { lengthOf } from "../../src/check/outcome/trace.js";
+import { hasRemark } from "../../src/engine/remark.js";
+import { adviseOnSize } from "../../src/report/advice/large-search.js";
+import { folderWith } from "../cli/specs.js";
+import { everystep, needs } from "../support/command.js";
+import { checkBoth, modelOf, statuses } from "../tla/packed/modules.js";
+
+/** The view hides `tries`, which a guard reads. */
+const retry = (last: string, rest = "") => `VARIABLES a, tries, bad
+Init == a = 0 /\\ tries = 0 /\\ bad = FALSE
+Next == \\/ a' = (a + 1) % 3 /\\ UNCHANGED <<tries, bad>>
+        \\/ tries < ${last} /\\ tries' = tries + 1 /\\ UNCHANGED <<a, bad>>
+        \\/ tries = 2 /\\ bad' = TRUE /\\ UNCHANGED <<a, tries>>
+View == <<a, bad>>
+Safe == ~bad
+Small == a < 3
+${rest}`;
+
+const SAFE = "VIEW View INVARIANT Safe";
+const SMALL = "VIEW View INVARIANT Small";
+const accepting = (claim: string) => `\n\\* @everystep holds ${claim} within View\n`;
+const ENDLESS = "tries + 1";
+
+describe("the search without a view", () => {
+  it.each(["", accepting("Safe")])("finds the violation that the view hides, and keeps the counts", async (comment) => {
+    const { status, counts, claims } = await checkBoth(modelOf(retry("2"), SAFE + comment));
+    expect([status, counts.states, lengthOf(present(claims[1]?.trace))]).toEqual(["fails", 3, 3]);
+  });
+
+  it("decides if it ends", async () => {
+    const result = await checkBoth(modelOf(retry("1"), SAFE));
+    expect(result).toMatchObject({ status: "holds", counts: { states: 3 } });
+    expect([result.gaps, hasRemark(result, "view assumed")]).toEqual([undefined, false]);
+  });
+
+  it("keeps the constraints", async () => {
+    const { claims } = await check(modelOf(retry(ENDLESS, "Few == tries < 2"), `${SAFE} CONSTRAINT Few`));
+    expect(claims[1]).toMatchObject({ status: "holds within", within: ["Few"] });
+  });
+
+  it.each([
+    ["a deadlock", "h < 3", "deadlock"],
+    ["an error", "6 \\div (3 - h) > 0", "error"],
+  ])("finds %s", async (_, guard, kind) => {
+    const body = `VARIABLES x, h Init == x = 0 /\\ h = 0 Next == ${guard} /\\ h' = h + 1 /\\ x' = x View == x`;
+    const { status, faults } = await checkBoth(modelOf(body, "VIEW View"));
+    expect([status, faults.length > 0 ? "error" : "deadlock"]).toEqual(["fails", kind]);
+  });
+
+  it("drops a loop that only the view closes", async () => {
+    const body = `VARIABLES x, h Init == x = 0 /\\ h = 0 View == x Ends == <>(x = 2)
+      Next == x' = (IF h = 3 THEN 2 ELSE 1 - x) /\\ h' = (IF h = 3 THEN h ELSE h + 1)
+      Spec == Init /\\ [][Next]_<<x, h>> /\\ WF_<<x, h>>(Next)`;
+    const config = { name: "M.cfg", text: "SPECIFICATION Spec VIEW View PROPERTY Ends" };
+    expect(await check(modelOf(body, "", { config }))).toMatchObject({ status: "holds", counts: { states: 2 } });
+  });
+
+  it.each([
+    [3, "holds"],
+    [4, "fails"],
+  ])("leaves a postcondition on a diameter of %i to the first search", async (diameter, status) => {
+    const post = `Post == TLCGet("stats").diameter = ${diameter}`;
+    expect((await check(modelOf(retry("1", post), `${SAFE} POSTCONDITION Post`))).status).toBe(status);
+  });
+
+  it("has the registers that the assumptions set", async () => {
+    const model = modelOf(retry("TLCGet(1)").replace("VARIABLES", "ASSUME TLCSet(1, 2)\nVARIABLES"), SAFE);
+    const { claims, faults } = await check(model);
+    expect([claims[1]?.status, faults]).toEqual(["fails", []]);
+  });
+
+  it("prints nothing", async () => {
+    const lines: string[] = [];
+    const body = retry("1", "Told == PrintT(a)");
+    await check(modelOf(body, "VIEW View INVARIANT Told", { onPrint: (line) => lines.push(line) }));
+    expect(lines).toEqual(["0", "1", "2"]);
+  });
+
+  it("gives up a log that grows with each step", async () => {
+    const body = "VARIABLES x, log Init == x = 0 /\\ log = <<>> View == x Next == Len(log) >= 0 /\\ x' = x /\\";
+    const { status, remarks } = await check(modelOf(`${body} log' = Append(log, x)`, "VIEW View"));
+    expect(status).toBe("incomplete");
+    expect(remarks).toContainEqual(expect.objectContaining({ message: expect.stringMatching(/after \d,\d+ states/) }));
+  });
+});
+
+describe("if that search does not end", () => {
+  const limited = { maxStates: 500 };
+
+  it("claims are undecided, and the advice leads to the violation", async () => {
+    const model = modelOf(retry(ENDLESS).replace("tries = 2", "tries = 900"), SAFE);
+    const result = await checkBoth(model, limited);
+    expect([result.status, statuses(result)]).toEqual(["incomplete", { deadlock: "undecided", Safe: "undecided" }]);
+    expect(adviseOnSize(result, model)).toEqual([expect.stringMatching(/^Next: Add `tries` to the `VIEW` View\./)]);
+    const repaired = retry(ENDLESS)
+      .replace("tries = 2", "tries = 900")
+      .replace("<<a, bad>>\nS", "<<a, bad, tries>>\nS");
+    expect((await check(modelOf(repaired, SAFE))).status).toBe("fails");
+  });
+
+  it("a model without claims has no verdict either", async () => {
+    const model = modelOf(retry(ENDLESS), "VIEW View CHECK_DEADLOCK FALSE");
+    expect((await check(model, limited)).status).toBe("incomplete");
+  });
+
+  it("claims hold within an accepted view", async () => {
+    const { status, claims } = await checkBoth(modelOf(retry(ENDLESS), SMALL + accepting("Small")), limited);
+    expect(status).toBe("holds");
+    expect(claims).toMatchObject(Array(2).fill({ status: "holds within", within: ["View"] }));
+  });
+});
+
+describe("the command", () => {
+  needs("command");
+  const statusOf = (command: string, config: string) => {
+    const module = `---- MODULE M ----\nEXTENDS Naturals\n${retry(ENDLESS)}\n====`;
+    const cwd = folderWith({ "M.tla": module, "M.cfg": `INIT Init NEXT Next ${config}` });
+    return everystep([command, command === "tlc" ? "M.tla" : "M.cfg"], { cwd }).status;
+  };
+
+  it.each([
+    ["check", SMALL, 3],
+    ["check", SMALL + accepting("Small"), 0],
+    ["test", `${SMALL}\n\\* @everystep holds Small`, 1],
+    ["test", `${SMALL}${accepting("Small")}\\* @everystep states 3`, 0],
+    ["test", SAFE + accepting("Safe"), 1],
+    ["test", `${SAFE}\n\\* @everystep fails Safe in 3 steps`, 0],
+    ["tlc", SAFE, 0],
+  ])("%s with %j has the status %i", (command, config, status) => {
+    expect(statusOf(command, config)).toBe(status);
+  });
+});
