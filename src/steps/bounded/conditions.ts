@@ -84,7 +84,7 @@ function inParts(value: Expr, test: Test, t: Builder): readonly Expr[] {
     case "set":
       return forAll(value, t, inside);
     case "seq":
-      return forAll(t.builtin("range", setOf(type.of.kind === "option" ? type.of.of : type.of), value), t, inside);
+      return forAll(t.builtin("range", setOf(type.of), value), t, inside);
     case "function":
       return forAll(t.keys(value), t, (key) => [...inside(key), ...inside(t.apply(value, key))]);
     default:

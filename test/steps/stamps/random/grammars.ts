@@ -271,7 +271,57 @@ const OPTIONAL: Grammar = {
   read: ["isEmpty", "turn in range(net)", "(net != [] and head(net) == none)"],
 };
 
+const HOLDERS: Grammar = {
+  spec: [
+    `type Entry = {version: int}
+type Slot = {owner: 1..2, version: int?}
+type Event = Changed(entry: Entry?) | Reset
+var latest: int = 0
+var seen: int = 0
+var stored: $type = $blank
+channel watch of $type$mode
+def versionOf(held: $type) = $version
+$fair action Put { $raise  stored := $value  $send }
+$fair action Delete { when stored != $blank  stored := $blank  $send }
+$fair action Inform { receive held from watch  seen := $learn }
+$log
+$claims`,
+  ],
+  mode: ["", ", fifo", ", fifo", " max 2, fifo", " max 2, lossy", ", fifo, lossy", " max 2, duplicating"],
+  raise: ["latest += 1", "when latest <= seen + 1  latest += 1"],
+  send: ["send stored to watch", "send stored to watch", "when watch == []  send stored to watch"],
+  learn: ["max(seen, versionOf(held))", "if held == $blank then seen else versionOf(held)"],
+  log: ["", "@sequence var log: seq of $type = []\naction Log { log := [stored] ++ log[1..min(1, len(log))] }"],
+  test: ["seen $op latest$up", "versionOf(stored) $op seen", "stored == $blank", "watch == []"],
+};
+
+/** Values with an optional stamp: their type, one without a stamp, one with it, and the stamp of `held`. */
+const OPTIONS: readonly Grammar[] = [
+  ["(int?)", "none", "latest", "if held == none then 0 else held"],
+  ["(Entry?)", "none", "{version: latest}", "if held == none then 0 else held.version"],
+  ["((int, bool)?)", "none", "(latest, true)", "if held == none then 0 else (let (n, _) = held: n)"],
+  [
+    "Slot",
+    "{owner: 1, version: none}",
+    "{owner: 2, version: latest}",
+    "if held.version == none then 0 else held.version",
+  ],
+  [
+    "Event",
+    "Changed(none)",
+    "Changed({version: latest})",
+    "match held { Changed(e): (if e == none then 0 else e.version), Reset: 0 }",
+  ],
+].map(([type = "", blank = "", value = "", version = ""]) => ({
+  ...HOLDERS,
+  type: [type],
+  blank: [blank],
+  value: [value],
+  version: [version],
+}));
+
 const THEMES = {
+  options: OPTIONS,
   owners: OWNERS,
   locals: [LOCALS, LOCALS, TILLS],
   retries: [PLAIN, KEYED, NUMBERED, OPTIONAL].map((messages) => ({ ...RETRIES, ...messages })),

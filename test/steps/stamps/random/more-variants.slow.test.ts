@@ -17,6 +17,11 @@ describe("each variant keeps the walks and the failures of a random spec", { tim
     expectAtLeast(counts, { "localAboveZero: order only": 8, "trueValues: owners": 6, possible: 6 });
   });
 
+  it("with optional values in messages, records and sequences", async () => {
+    const counts = await sweep("options", { ...EFFORT, count: 40, searchEvery: 7 });
+    expectAtLeast(counts, { renumbering: 36, "sequence: renumbering": 16, "order only": 10, repeats: 2 });
+  });
+
   it("with retries", async () => {
     expectAtLeast(await sweep("retries", { ...EFFORT, count: 48 }), {
       repeats: 24,

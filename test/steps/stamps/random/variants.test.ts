@@ -5,6 +5,7 @@ import { expectAtLeast, sweep } from "./sweep.js";
 it.each([
   ["owners", 9, { owners: 2, "order only": 2 }],
   ["locals", 6, { "localAboveZero: order only": 1, "trueValues: owners": 1 }],
+  ["options", 5, { renumbering: 5 }],
   ["retries", 8, { repeats: 3, "refused channel": 1 }],
 ] as const)(
   "keeps the walks of random specs with %s in each variant",
