@@ -28,26 +28,30 @@ export function serve(connection: Connection): void {
   const faulty = new Set<string>();
   let client: Client = { capabilities: {} };
   let publishing = 0;
+  let folders: readonly string[] = [];
 
   const checks = new CheckCommands(connection, documents, () => client, publishSoon);
 
   connection.onInitialize(async (params) => {
     const { workspaceFolders, rootUri } = params;
     client = params;
-    documents.folders = workspaceFolders?.map(({ uri }) => uri) ?? (rootUri ? [rootUri] : []);
+    folders = workspaceFolders?.map(({ uri }) => uri) ?? (rootUri ? [rootUri] : []);
+    documents.folders = folders;
     await documents.loadServices();
     return { capabilities: offersTo(params.capabilities), serverInfo: { name: "everystep", version: readVersion() } };
   });
   connection.onInitialized(() => {
     const { didChangeWatchedFiles, workspaceFolders } = client.capabilities.workspace ?? {};
+    // A client may refuse any request. It then counts as one without that capability.
     if (didChangeWatchedFiles?.dynamicRegistration)
-      void connection.client.register(DidChangeWatchedFilesNotification.type, {
-        watchers: [{ globPattern: "**/*.{steps,tla,cfg}" }],
-      });
+      connection.client
+        .register(DidChangeWatchedFilesNotification.type, { watchers: [{ globPattern: "**/*.{steps,tla,cfg}" }] })
+        .catch(() => {});
     if (workspaceFolders)
-      connection.workspace.onDidChangeWorkspaceFolders(async () => {
-        const folders = await connection.workspace.getWorkspaceFolders();
-        documents.folders = folders?.map(({ uri }) => uri) ?? [];
+      connection.workspace.onDidChangeWorkspaceFolders(({ added, removed }) => {
+        const kept = folders.filter((folder) => !removed.some(({ uri }) => uri === folder));
+        folders = [...new Set([...kept, ...added.map(({ uri }) => uri)])];
+        documents.folders = folders;
       });
   });
 
