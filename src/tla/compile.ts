@@ -123,7 +123,8 @@ function compileLoaded(
     const classes = javaClassesOf(machine, options);
     if (assumption !== undefined) {
       const { error, span, isFalse } = assumption;
-      const notes = [...error.notes, ...classes.map(({ name }) => ({ message: `${name} was not used` }))];
+      const unused = classes.map(({ name }) => ({ message: `${name} was not used` }));
+      const notes = [...error.notes, ...unused, ...spec.moduleRemarks.map(({ message }) => ({ message }))];
       return { ...refuse([{ ...error, notes }]), ...data, assumption: span, isAssumptionFalse: isFalse };
     }
     refuseMissingData(machine);

@@ -2,6 +2,7 @@ import type { Diagnostic } from "../base/diagnostic.js";
 import type { OldValueNote, PlusCalChoice, PlusCalUsed } from "../base/pluscal.js";
 import type { Source, Span } from "../base/source.js";
 import type { SpecData } from "../base/spec-data.js";
+import type { Remark } from "../engine/remark.js";
 
 /*
  * A root module with its configuration, after names are resolved. Each use of a name points to its declaration, so the
@@ -194,6 +195,12 @@ export interface Spec {
   readonly isEager?: boolean;
   /** Those about its PlusCal algorithms. */
   readonly notes: readonly OldValueNote[];
+  /** Which of its files are community modules, and which only have the name of one. */
+  readonly moduleRemarks: readonly Remark[];
+  /** True if it uses an operator of such a file with a built-in body. */
+  readonly hasOverrides: boolean;
+  /** Otherwise, the offsets of the texts with those bodies. */
+  readonly unusedTexts: readonly number[];
   /** The file table: the root module first, then the configuration and all other modules, also the built-in ones. */
   readonly source: Source;
   /** Identifiers and strings in the order in which TLC first meets them. Strings and model values sort by it. */

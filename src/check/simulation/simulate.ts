@@ -237,7 +237,7 @@ export async function simulateWith<S>(
     ...(stopped && { stopped }),
     ...listClaims(model, selected, selected.filter(isChecked)),
     ...(reached.length > 0 && { reached }),
-    remarks,
+    remarks: [...remarks, ...(model.moduleRemarks ?? [])],
     ...described,
     claims: [...described.claims, ...(liveness?.claims ?? [])],
     faults: [...described.faults, ...(liveness?.faults ?? [])],

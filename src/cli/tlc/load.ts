@@ -12,6 +12,7 @@ import { readWithin } from "../../node/text-memory.js";
 import { javaClassFinder, readConfig } from "../../node/tla-files.js";
 import { formatDiagnostic } from "../../report/diagnostics.js";
 import { sanitize } from "../../report/printable-text.js";
+import { formatRemarkSentence } from "../../report/remarks/format.js";
 import { plain } from "../../report/style.js";
 import { onLargeSpec, readSpec } from "../read-spec.js";
 import type { TlcFlags } from "./flags.js";
@@ -103,6 +104,7 @@ export async function loadJob(flags: TlcFlags, out: Messages, prints: UserOutput
   if (model === undefined) return refuse(compilation, statusOfRefusal(diagnostics), out);
   if (model.dataError !== undefined) throw model.dataError;
   for (const each of diagnostics) out.warning(describe([each], source).replace(/^warning /, ""));
+  for (const remark of model.moduleRemarks ?? []) out.note(codes.general, formatRemarkSentence(remark));
   return { flags, out, prints, model, view: new TlcView(model), inputs };
 }
 

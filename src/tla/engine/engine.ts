@@ -168,7 +168,12 @@ function conclude(
   const ofReduction = [...symmetryFindings(machine.spec, isAsymmetric), ...ofView];
   const findings = [...fileFindings, ...ofSearch, ...ofReduction];
   const concluded: CheckResult = {
-    ...replaceRemarks("finding", result, [...findings, ...samples, ...machine.spec.notes]),
+    ...replaceRemarks("finding", result, [
+      ...findings,
+      ...samples,
+      ...machine.spec.notes,
+      ...machine.spec.moduleRemarks,
+    ]),
     status: faults.length > 0 ? "fails" : result.status,
     ...verdicts,
     ...ofPossible,

@@ -17,6 +17,7 @@ import { type Formulas, listFormulas } from "./formulas.js";
 import { Levels } from "./levels.js";
 import { Loader, type ModuleFinder } from "./loader.js";
 import { internOrder } from "./order.js";
+import { Overrides } from "./overrides.js";
 import { codes, Problems, TooLarge } from "./problems.js";
 import type { Module } from "./scope.js";
 import { bindSections } from "./sections.js";
@@ -148,6 +149,7 @@ function load(loader: Loader, options: LoadOptions): Spec | undefined {
   for (const diagnostic of diagnostics) problems.add(diagnostic);
   const root = loader.loadRoot();
   if (root === undefined) return undefined;
+  const overrides = new Overrides(loader);
   const levels = new Levels(loader, problems);
   levels.checkAll();
   if (config === undefined || root.isIncomplete) return undefined;
@@ -191,6 +193,7 @@ function load(loader: Loader, options: LoadOptions): Spec | undefined {
     names: new Map([...root.names].filter((entry): entry is [string, Name] => entry[1].kind !== "instance")),
     assumptions: [...root.assumptions],
     ...sections,
+    ...overrides.usedBy([...root.assumptions, ...Object.values(sections).flat()]),
     checksDeadlock: config.checkDeadlock ?? true,
   };
   sessions.set(spec, { loader, root, levels, modelValues });

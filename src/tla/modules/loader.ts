@@ -44,7 +44,6 @@ interface Parsed {
 /** Finds, parses and resolves modules, each once and when it is first named. */
 export class Loader {
   readonly problems = new Problems();
-  readonly files: FileTable;
   /** The files that `findModule` has returned. */
   readonly read: SpecInput["modules"][number][] = [];
   /** The files whose translation of PlusCal is not current. */
@@ -86,9 +85,8 @@ export class Loader {
       readonly byHand?: readonly string[];
       readonly isPlusCalIgnored?: boolean;
     },
-  ) {
-    this.files = new FileTable(root);
-  }
+    readonly files = new FileTable(root),
+  ) {}
 
   loadRoot(): Module | undefined {
     const { root } = this.files;

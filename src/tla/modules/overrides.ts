@@ -1,0 +1,84 @@
+import { joinCode } from "../../base/diagnostic.js";
+import { present } from "../../base/present.js";
+import type { Remark } from "../../engine/remark.js";
+import type { Definition, Expr, Named, Spec } from "../core.js";
+import { reachedBy } from "../expressions.js";
+import { recognise } from "../library/published.js";
+import { passOn } from "./context.js";
+import { Loader } from "./loader.js";
+import type { Module } from "./scope.js";
+
+/** Gives built-in bodies to the operators that TLC overrides, in the files of community modules. */
+export class Overrides {
+  readonly #published: Module[] = [];
+  readonly #remarksOnOwn: Remark[] = [];
+  /** The name of the operator, for each new body. */
+  readonly #names = new Map<Expr, string>();
+  /** The offsets of the built-in texts that this has added to the file table. */
+  readonly #starts: readonly number[];
+
+  constructor(loader: Loader) {
+    const { files } = loader;
+    const first = files.nextStart;
+    // Like Java code, a built-in body depends neither on the user's files nor on the configuration.
+    const library = new Loader(files.root, { findModule: () => undefined }, files);
+    const bodies = new Map<Expr, Expr>();
+    for (const module of loader.modules) {
+      const namesake = module.isBuiltIn || module.outer ? undefined : recognise(module.syntax);
+      if (namesake === undefined) continue;
+      if (!namesake.isPublished) {
+        this.#remarksOnOwn.push(remarkOnOwn(module, namesake.overridden));
+        continue;
+      }
+      this.#published.push(module);
+      for (const name of namesake.overridden) {
+        const [written, builtIn] = [module, library.library(module.name)].map((each) => each?.names.get(name));
+        if (written?.kind !== "definition" || builtIn?.kind !== "definition") continue;
+        const body = bodyFor(written, builtIn);
+        bodies.set(written.body, body);
+        this.#names.set(body, name);
+      }
+    }
+    // The copies that instances make share the body of their original.
+    for (const definition of loader.definitions) definition.body = bodies.get(definition.body) ?? definition.body;
+    this.#starts = files.source.others.map(({ start }) => start).filter((start) => start >= first);
+  }
+
+  /** `entries` are the formulas that a check evaluates. */
+  usedBy(entries: readonly (Named | undefined)[]): Pick<Spec, "moduleRemarks" | "hasOverrides" | "unusedTexts"> {
+    const reached = this.#names.size === 0 ? [] : reachedBy(entries);
+    const called = reached.flatMap((expr) =>
+      expr.kind === "call" && expr.target.kind === "definition" ? (this.#names.get(expr.target.body) ?? []) : [],
+    );
+    const used = [...new Set(called)].sort();
+    const ofPublished = this.#published.length === 0 ? [] : [remarkOnPublished(this.#published, used)];
+    return {
+      moduleRemarks: [...ofPublished, ...this.#remarksOnOwn],
+      hasOverrides: used.length > 0,
+      unusedTexts: used.length > 0 ? [] : this.#starts,
+    };
+  }
+}
+
+function bodyFor({ parameters }: Definition, target: Definition): Expr {
+  const { span } = target.body;
+  const args = passOn(parameters, span);
+  return target.body.kind === "native" ? { ...target.body, args } : { kind: "call", span, target, args };
+}
+
+function remarkOnPublished(modules: readonly Module[], used: readonly string[]): Remark {
+  const names = joinCode(modules.map(({ name }) => name).sort());
+  const subject = modules.length === 1 ? `${names} is the community module` : `${names} are the community modules`;
+  const effect =
+    used.length === 0
+      ? ", and the model uses no operator that TLC overrides"
+      : `: as in TLC, built-in code replaces the written ${joinCode(used)}`;
+  const { span } = present(modules.at(-1)).syntax.name;
+  return { code: "community module", level: "assumption", claims: [], span, message: subject + effect };
+}
+
+function remarkOnOwn({ name, syntax }: Module, overridden: readonly string[]): Remark {
+  const inTlc = overridden.length === 0 ? "" : `, but TLC's overrides would replace its ${joinCode(overridden)}`;
+  const message = `\`${name}\` is your own module, not the community module: it counts as it is written${inTlc}`;
+  return { code: "own module", level: "assumption", claims: [], span: syntax.name.span, message };
+}

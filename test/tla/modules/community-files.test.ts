@@ -1,0 +1,132 @@
+import { describe, expect, it } from "vitest";
+import { check } from "../../../src/agenda/check.js";
+import { present } from "../../../src/base/present.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
+import { fingerprintOf } from "../../../src/tla/engine/fingerprint.js";
+import { libraryModule } from "../../../src/tla/library/index.js";
+import { loadSpec } from "../../../src/tla/modules/index.js";
+import { type Bodies, optionsOf } from "./support.js";
+
+/** Like an early release. Its written fold takes the elements in the opposite order of the built-in one. */
+const SETS = String.raw`LOCAL INSTANCE Naturals
+LOCAL INSTANCE FiniteSets
+RECURSIVE FoldSet(_, _, _)
+FoldSet(op(_, _), base, set) ==
+  IF set = {} THEN base ELSE LET x == CHOOSE x \in set : TRUE IN op(x, FoldSet(op, base, set \ {x}))
+ReduceSet(op(_, _), set, acc) == FoldSet(op, acc, set)
+Quantify(S, P(_)) == 99
+`;
+const APPEND = "LAMBDA item, rest : Append(rest, item)";
+const FOLD = `FoldSet(${APPEND}, <<>>, {1, 2, 3})`;
+const usingSets = (units: string) => `EXTENDS Naturals, Sequences, FiniteSetsExt\n${units}`;
+
+function errorsOf(bodies: Bodies, config = ""): string[] {
+  const options = optionsOf(bodies, config);
+  const { diagnostics } = compileTla(options.text, options);
+  return diagnostics.filter(({ severity }) => severity === "error").map(({ message }) => message);
+}
+
+const specOf = (bodies: Bodies) => present(loadSpec(optionsOf(bodies)).spec);
+const messagesOf = (bodies: Bodies) => specOf(bodies).moduleRemarks.map(({ message }) => message);
+
+describe("the file of a community module", () => {
+  it.each([
+    ["extended", usingSets(`ASSUME ${FOLD} = <<1, 2, 3>>`)],
+    ["called by a written operator", usingSets(`ASSUME ReduceSet(${APPEND}, {1, 2}, <<>>) = <<1, 2>>`)],
+    ["written in TLA+ among the built-in ones", usingSets("ASSUME Quantify(1..5, LAMBDA n : n > 3) = 2")],
+    ["instantiated", `EXTENDS Sequences\nLOCAL INSTANCE FiniteSetsExt\nASSUME ${FOLD} = <<1, 2, 3>>`],
+    ["of a named instance", `EXTENDS Sequences\nI(n) == INSTANCE FiniteSetsExt\nASSUME I(1)!${FOLD} = <<1, 2, 3>>`],
+    ["extended by a built-in module", `EXTENDS SequencesExt\nASSUME ${FOLD} = <<1, 2, 3>>`],
+  ])("has a built-in operator that is %s", (_, M) => {
+    expect(errorsOf({ M, FiniteSetsExt: SETS })).toEqual([]);
+  });
+
+  it("keeps the new and the edited operators that have no override", () => {
+    const M = usingSets(`ASSUME Newer = 7 /\\ Max({1}) = 8 /\\ ${FOLD} = <<1, 2, 3>>`);
+    expect(errorsOf({ M, FiniteSetsExt: `${SETS}Newer == 7\nMax(S) == 8` })).toEqual([]);
+  });
+
+  it.each([
+    ["kSubset(size, set) == 0", "kSubset(1, {5}) = {{5}}"],
+    ["kSubset(S, k) == 0", "kSubset({5}, 1) = 0"],
+    ["kSubset(k, S, more) == 0", "kSubset(1, {5}, 1) = 0"],
+  ])("has an override only if the parameters fit: %s", (definition, fact) => {
+    expect(errorsOf({ M: usingSets(`ASSUME ${fact}`), FiniteSetsExt: SETS + definition })).toEqual([]);
+  });
+
+  it("gives way to the configuration", () => {
+    const M = usingSets("Mine(k, S) == 4\nASSUME kSubset(1, {5}) = 4");
+    for (const config of ["CONSTANT kSubset <- Mine", "CONSTANT kSubset <- [FiniteSetsExt] Mine"])
+      expect(errorsOf({ M, FiniteSetsExt: `${SETS}kSubset(k, S) == 0` }, config)).toEqual([]);
+  });
+
+  it("has overrides that depend on no other file", () => {
+    const SequencesExt = `ToSet(s) == 0\nSetToSeq(S) == 0\nReverse(s) == 0\nInsertAt(s, i, e) == 0
+      ReplaceAt(s, i, e) == 0\nRemoveAt(s, i) == 0\nFront(s) == 0\nLast(s) == 0\nIsPrefix(s, t) == 0
+      FoldSeq(op(_, _), base, seq) == 0`;
+    const M = "EXTENDS Naturals, SequencesExt\nASSUME FoldSeq(+, 0, <<3, 4>>) = 7";
+    expect(errorsOf({ M, SequencesExt, Functions: "FoldFunction(op(_, _), base, fun) == 0" })).toEqual([]);
+  });
+
+  it.each([
+    ["BagsExt", "FoldBag(+, 0, <<2, 1>>) = 4"],
+    ["Bitwise", "(6 & 3) = 2 /\\ shiftR(8, 2) = 2"],
+    ["Combinatorics", "factorial[4] = 24 /\\ choose(4, 2) = 6"],
+    ["CSV", "TRUE"],
+    ["DyadicRationals", "Half(One).den = 2"],
+    ["FiniteSetsExt", "SumSet({3, 4}) = 7"],
+    ["Functions", "AntiFunction(<<2, 1>>) = <<2, 1>>"],
+    ["Graphs", "AreConnectedIn(1, 2, [node |-> {1, 2}, edge |-> {<<1, 2>>}])"],
+    ["GraphViz", "TRUE"],
+    ["IOUtils", 'atoi("12") = 12'],
+    ["SequencesExt", "SetToSeq({2, 1}) = <<1, 2>>"],
+    ["Statistics", "TRUE"],
+    ["SVG", "PointOnLine([x |-> 0, y |-> 0], [x |-> 4, y |-> 2], 2).x = 2"],
+    ["UndirectedGraphs", "ConnectedComponents([node |-> {1, 2}, edge |-> {{1, 2}}]) = {{1, 2}}"],
+    ["VectorClocks", "CausalOrder(<<<<2>>, <<1>>>>, LAMBDA e : e, LAMBDA e : 1, LAMBDA c : {1}) = <<<<1>>, <<2>>>>"],
+  ])("%s is recognised, and its placeholders are replaced", (name, fact) => {
+    const lines = present(libraryModule(name)).replaceAll("NATIVE", "FALSE").split("\n");
+    const bodies = { M: `EXTENDS Integers, ${name}\nASSUME ${fact}`, [name]: lines.slice(1, -2).join("\n") };
+    expect(errorsOf(bodies)).toEqual([]);
+    expect(messagesOf(bodies)).toEqual([expect.stringContaining(`\`${name}\` is the community module`)]);
+  });
+
+  it("has the verdicts of the built-in module, and the result names it", async () => {
+    const M = usingSets(`VARIABLE q\nInit == q = ${FOLD}\nNext == UNCHANGED q\nNewestFirst == Head(q) = 3`);
+    const options = optionsOf({ M, FiniteSetsExt: SETS }, "INIT Init NEXT Next INVARIANT NewestFirst");
+    const { status, remarks } = await check(present(compileTla(options.text, options).model));
+    expect(status).toBe("fails");
+    const message = "`FiniteSetsExt` is the community module: as in TLC, built-in code replaces the written `FoldSet`";
+    expect(remarks).toContainEqual(expect.objectContaining({ code: "community module", message }));
+  });
+
+  it("changes the fingerprint of a checkpoint only if an override is used", () => {
+    const textsOf = (fact: string) => {
+      const spec = specOf({ M: usingSets(`ASSUME ${fact}`), FiniteSetsExt: SETS });
+      return fingerprintOf({ spec, options: {} })[1];
+    };
+    const builtIn = libraryModule("FiniteSetsExt");
+    expect(textsOf("TRUE")).not.toContain(builtIn);
+    expect(textsOf(`${FOLD} = <<>>`)).toContain(builtIn);
+  });
+});
+
+describe("a module that only has the name of a community module", () => {
+  it("keeps an operator that TLC would override", () => {
+    const Graphs = "AreConnectedIn(m, n, G) == {m, n} \\in G\nIsStronglyConnected(G) == 5\nPath(G) == {}";
+    const bodies = {
+      M: "EXTENDS Graphs\nASSUME AreConnectedIn(1, 2, {{1, 2}}) /\\ IsStronglyConnected(0) = 5",
+      Graphs,
+    };
+    expect(errorsOf(bodies)).toEqual([]);
+    expect(messagesOf(bodies)).toEqual([
+      "`Graphs` is your own module, not the community module: it counts as it is written, " +
+        "but TLC's overrides would replace its `AreConnectedIn` and `IsStronglyConnected`",
+    ]);
+  });
+
+  it("is known by its parameters", () => {
+    const FiniteSetsExt = SETS.replace("Quantify(S, P(_))", "Quantify(items, Test(_))");
+    expect(errorsOf({ M: usingSets(`ASSUME ${FOLD} = <<3, 2, 1>>`), FiniteSetsExt })).toEqual([]);
+  });
+});
