@@ -14,14 +14,14 @@ import { filesOf, inputsOf, type SpecOptions } from "../node/compile-file.js";
 import { noTrace, runOfOtherSpec } from "../node/errors.js";
 import { utf16Of } from "../node/files.js";
 import { refuseOutput, SAVED_RUN } from "../node/outputs.js";
-import { loadRun, saveRun } from "../node/saved-run.js";
+import { formatSavedVariables, loadRun, saveRun } from "../node/saved-run.js";
 import { withoutUnreadVariables } from "../node/unread-variables.js";
 import type { Style } from "../report/style.js";
 import { formatHeadingLines } from "../report/text.js";
 import { loadFile } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { compileAnySaved } from "./saved-model.js";
-import { styleFor, writeOut } from "./terminal.js";
+import { styleFor, writeError, writeOut } from "./terminal.js";
 
 export interface StepCommand extends SpecOptions {
   /** A saved run. The walk begins where the replay of its trace ends. */
@@ -46,6 +46,7 @@ export async function runStep(path: string, command: StepCommand): Promise<ExitS
   const save = (file: string, visits: readonly Visit[]): void => {
     refuseOutput(file, SAVED_RUN, inputs);
     saveRun(file, { result: toReleasedCheck(walkResult(visits, stepper)), source: model.source, ...files });
+    writeError(formatSavedVariables(file, files));
   };
   const hasOtherConstants = Object.keys(command.constants ?? {}).length > 0;
   const walk = new Walk(stepper, { style, start: loaded?.visits, hasOtherConstants, save });

@@ -117,8 +117,3 @@ export function brokenProtocol(problem: string, hint: string): CallError {
 export function badReplay(problem: string): CallError {
   return callError("E0798", problem, "copy the command from the report of a failure");
 }
-
-export function foreignFile(path: string): CallError {
-  const message = `\`${path}\` was not written by this command, so it is not replaced`;
-  return callError("E0795", message, "choose another `--out`, or move the file");
-}

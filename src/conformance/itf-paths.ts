@@ -8,13 +8,13 @@ import type { Outline } from "../engine/outline.js";
 import { isInternal } from "../engine/scopes.js";
 import { languageOf } from "../languages.js";
 import { attempt } from "../node/attempt.js";
-import { cannotWrite } from "../node/errors.js";
+import { cannotWrite, foreignFile } from "../node/errors.js";
 import { orCannotWrite } from "../node/files.js";
 import { type Output, refuseOutput } from "../node/outputs.js";
 import { itfHead, itfText, toItf, UNIT } from "../report/formats/itf.js";
 import { graphOf } from "./bounds.js";
 import { type Coverage, coverageOf } from "./coverage.js";
-import { foreignFile, pathsTooLong } from "./errors.js";
+import { pathsTooLong } from "./errors.js";
 import type { Edge, Graph, Node } from "./graph.js";
 import { Tour, type TourOptions } from "./tour.js";
 

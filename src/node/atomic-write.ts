@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import {
   accessSync,
+  chmodSync,
   closeSync,
   constants,
   fchmodSync,
@@ -38,9 +39,13 @@ const ABANDONED_MS = 60_000;
 /** Milliseconds before each further attempt to rename. On Windows, a scanner or an indexer may have the file open. */
 const RENAME_DELAYS_MS = [10, 50, 200, 700];
 
+const PRIVATE = 0o600;
+
 export interface ReplaceOptions {
   /** The mode of a new file, before the process's umask applies. */
   readonly mode?: number;
+  /** If true, only the owner can read the file, even if it replaces another. */
+  readonly isPrivate?: boolean;
   /** If given, the file is never overwritten in place. A draft that cannot replace it gets this path. */
   readonly spare?: string;
 }
@@ -56,7 +61,7 @@ export function replaceFile(path: string, write: (file: number) => void, options
     withOpenFile(path, constants.O_WRONLY, write);
     return;
   }
-  const { mode = 0o666, spare } = options;
+  const { isPrivate, mode = isPrivate ? PRIVATE : 0o666, spare } = options;
   const target = followLinks(path);
   if (old !== undefined) accessSync(target, constants.W_OK);
   attempt(() => removeDrafts(target));
@@ -64,13 +69,14 @@ export function replaceFile(path: string, write: (file: number) => void, options
   let isComplete = false;
   try {
     if (old === undefined) withOpenFile(draft, "wx", write, mode);
-    else withOpenFile(draft, "wx", (file) => writeWithOwner(old, file, write, spare === undefined), 0o600);
+    else withOpenFile(draft, "wx", (file) => writeWithOwner(old, file, write, options), PRIVATE);
     isComplete = true;
     renamePatiently(draft, target);
   } catch (error) {
     if (isComplete && spare !== undefined) attempt(() => renameSync(draft, spare));
     // The permissions of the folder or the owner forbid a new file, or the file is a mount point.
     if (old === undefined || spare !== undefined || !RETRY_IN_PLACE.has(errorCode(error))) throw error;
+    if (isPrivate) chmodSync(target, PRIVATE);
     // After a crash, a complete draft still has the content.
     overwrite(target, write);
   } finally {
@@ -110,12 +116,12 @@ export function withOpenFile<T>(path: string, flags: string | number, use: (file
   }
 }
 
-function writeWithOwner(old: Stats, file: number, write: (file: number) => void, isOwnerRequired: boolean): void {
+function writeWithOwner(old: Stats, file: number, write: (file: number) => void, options: ReplaceOptions): void {
   write(file);
   const now = fstatSync(file);
   const keepOwner = (): void => fchownSync(file, old.uid, old.gid);
-  if (now.uid !== old.uid || now.gid !== old.gid) isOwnerRequired ? keepOwner() : attempt(keepOwner);
-  fchmodSync(file, old.mode & 0o7777);
+  if (now.uid !== old.uid || now.gid !== old.gid) options.spare === undefined ? keepOwner() : attempt(keepOwner);
+  fchmodSync(file, options.isPrivate ? PRIVATE : old.mode & 0o7777);
 }
 
 /**

@@ -97,6 +97,11 @@ export function cannotWrite(path: string, reason: string): CallError {
   return callError(CANNOT_WRITE, `\`${path}\` cannot be written (${reason})`);
 }
 
+export function foreignFile(path: string): CallError {
+  const message = `\`${path}\` was not written by this command, so it is not replaced`;
+  return callError("E0795", message, "choose another name, or move the file");
+}
+
 export function folderNotFound(path: string, folder: string): CallError {
   return callError("E0711", `\`${path}\` cannot be written: there is no folder \`${folder}\``);
 }

@@ -18,7 +18,7 @@ import { UNDECODABLE } from "../base/source.js";
 import type { Read } from "../base/sources/read-log.js";
 import { suggest } from "../base/suggest.js";
 import { languageOfFile } from "../engine/language.js";
-import { followLinks, isOpenAs, replaceFile, writeFully } from "./atomic-write.js";
+import { followLinks, isOpenAs, type ReplaceOptions, replaceFile, writeFully } from "./atomic-write.js";
 import { attempt } from "./attempt.js";
 import {
   absolutePath,
@@ -284,12 +284,12 @@ export function orCannotWrite<T>(path: string, act: () => T): T {
  *
  * @throws CallError E0702, E0710, E0711
  */
-export function writeOutput(path: string, content: string | Uint8Array): void {
+export function writeOutput(path: string, content: string | Uint8Array, options?: ReplaceOptions): void {
   refuseUnwritable(path);
   orCannotWrite(path, () => {
     // The stream keeps this in order with other output.
     if (isStandardOutput(path)) process.stdout.write(content);
-    else replaceFile(path, (file) => writeFully(file, Buffer.from(content)));
+    else replaceFile(path, (file) => writeFully(file, Buffer.from(content)), options);
   });
 }
 

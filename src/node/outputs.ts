@@ -2,8 +2,8 @@ import { readSync, statSync } from "node:fs";
 import { beginsAsSpec, specOfPart } from "../steps/compile.js";
 import { followLinks, withOpenFile } from "./atomic-write.js";
 import { attempt } from "./attempt.js";
-import { type CallError, cannotWrite } from "./errors.js";
-import { isSameFile, orCannotWrite, refuseUnwritable, utf16Of } from "./files.js";
+import { type CallError, cannotWrite, foreignFile } from "./errors.js";
+import { isSameFile, isStandardOutput, orCannotWrite, refuseUnwritable, utf16Of } from "./files.js";
 
 /*
  * Decides what an output may replace. Only the commands whose job is to write a spec do without it: `fmt`, `new`,
@@ -14,7 +14,7 @@ import { isSameFile, orCannotWrite, refuseUnwritable, utf16Of } from "./files.js
 export interface Output {
   /** True if a file that starts with this text is an earlier output of the kind. Its name then does not count. */
   readonly isOwn?: (start: string) => boolean;
-  /** If given, the output replaces only its own files, and this is the error for any other. */
+  /** If given, the output replaces only its own and empty files, and this is the error for any other. */
   readonly foreign?: (path: string) => CallError;
   /** Names that the output never gets, not even as a new file. */
   readonly refusedNames?: RegExp;
@@ -22,7 +22,7 @@ export interface Output {
 
 export const SPEC_NAME = /\.(steps|tla|cfg)$/i;
 
-export const SAVED_RUN: Output = { isOwn: (start) => start.startsWith("everystep run\n") };
+export const SAVED_RUN: Output = { isOwn: (start) => start.startsWith("everystep run\n"), foreign: foreignFile };
 
 /** Bytes of an existing file that are examined. Long comments may precede the first line of a spec. */
 const START_BYTES = 2 ** 16;
@@ -43,9 +43,10 @@ export function refuseOutput(path: string, output: Output, inputs: readonly stri
   if (existing === undefined) return;
   const start = attempt(() => withOpenFile(target, "r", readStart));
   if (start !== undefined && output.isOwn?.(start)) return;
-  if (output.foreign !== undefined) throw output.foreign(path);
   if (SPEC_NAME.test(path) || SPEC_NAME.test(target) || isSpecText(start ?? ""))
     throw cannotWrite(path, "it is a spec");
+  // A script may have created the file empty, or redirected the output to it.
+  if (output.foreign !== undefined && existing.size > 0 && !isStandardOutput(path)) throw output.foreign(path);
 }
 
 /** A spec or a part may have any name. */

@@ -1,10 +1,12 @@
 import { gunzipSync, gzipSync } from "node:zlib";
 import { Packr } from "msgpackr";
+import { joinCode } from "../base/diagnostic.js";
 import { limits } from "../base/limits.js";
 import { Source, type SourceFile } from "../base/source.js";
 import type { StoredFile } from "../base/sources/read-log.js";
 import type { ReleasedCheck } from "../engine/remarks/released-fields.js";
 import type { Trace } from "../engine/result.js";
+import { sanitize } from "../report/printable-text.js";
 import { remarksOnWarnings, type Warning } from "../report/remarks/of-warnings.js";
 import type { SpecInput } from "../tla/core.js";
 import { damagedRun, newerRun, notARun } from "./errors.js";
@@ -40,7 +42,11 @@ export interface Run {
 
 const packr = new Packr({ useRecords: false });
 
-/** @throws CallError if the file cannot be written */
+/**
+ * Only its owner can read a file with values of `--env`.
+ *
+ * @throws CallError if the file cannot be written
+ */
 export function saveRun(path: string, { result, source, files, input, warnings = [] }: Run): void {
   const kept = remarksOnWarnings(warnings, []).map(({ code, message, span }) => ({ code, message, span }));
   const others = source.others.map(({ source: { name, text }, path: own }) => ({ name, text, path: own }));
@@ -55,7 +61,20 @@ export function saveRun(path: string, { result, source, files, input, warnings =
   };
   const ofSteps = others.length === 0 ? FORMAT_OF_ONE_TEXT : FORMAT_OF_STEPS;
   const format = result.language === "tla" ? FORMAT : ofSteps;
-  writeOutput(path, Buffer.concat([MAGIC, Buffer.of(format), gzipSync(packr.pack(encodeLoneSurrogates(content)))]));
+  const packed = gzipSync(packr.pack(encodeLoneSurrogates(content)));
+  writeOutput(path, Buffer.concat([MAGIC, Buffer.of(format), packed]), { isPrivate: variablesIn(input).length > 0 });
+}
+
+/** Returns a line that names the variables of `--env` in a saved run, or an empty text. */
+export function formatSavedVariables(path: string, { input }: Pick<Run, "input">): string {
+  const names = variablesIn(input);
+  if (names.length === 0) return "";
+  const values = `${names.length === 1 ? "the value" : "the values"} of ${joinCode(names)}`;
+  return `${sanitize(`The saved run ${path} contains ${values} from --env. Anyone who gets the file can read that.`)}\n`;
+}
+
+function variablesIn(input: SpecInput | undefined): string[] {
+  return Object.keys(input?.data?.environment ?? {});
 }
 
 /** @throws CallError if the file does not exist, is no saved run, is too new or damaged */

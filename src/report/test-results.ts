@@ -158,6 +158,11 @@ export function formatJunit(outcomes: readonly TestOutcome[], skipped: readonly 
   return `${lines.join("\n")}\n`;
 }
 
+/** True if a file that starts with this text is a JUnit report. */
+export function isJunit(start: string): boolean {
+  return /^<\?xml [^>]*>\s*<testsuites?\b/.test(start);
+}
+
 function listUndecided({ file, line, origin, model, undecided = [], unconfirmed = [] }: TestOutcome): SkippedTest[] {
   const parts = [...undecided, ...unconfirmed.map((name) => `the proof's self-check for ${name}`)];
   return parts.map((part) => ({ file, line, origin, model: `${model}: ${part}`, reason: `not decided: ${part}` }));

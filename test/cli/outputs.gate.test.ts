@@ -1,4 +1,13 @@
-import { linkSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  appendFileSync,
+  chmodSync,
+  linkSync,
+  mkdirSync,
+  readFileSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { createProgram } from "../../src/cli/commands-and-options.js";
@@ -116,6 +125,68 @@ describe("no output replaces a spec or an input", () => {
   });
 });
 
+describe("an output replaces only its own kind of file", () => {
+  const XML = '<?xml version="1.0" encoding="UTF-8"?>\n<project/>\n';
+  const GRADE = "grade lab.steps lab.steps --output out --format";
+
+  it.each([
+    ["check main.steps --out out", "out"],
+    ["check main.steps --run once --out out", "out"],
+    ["test main.steps --junit out", "out"],
+    ["prove main.steps --smt out", "out"],
+    ["types main.steps --out out", "out"],
+    ...["table", "csv", "json", "junit"].map((format) => [`${GRADE} ${format}`, "out"]),
+    ["grade lab.steps --output out", "out"],
+    ...["json", "tla", "dot"].map((format) => [`tlc Data -dumpTrace ${format} out`, "out"]),
+    ["tlc Data -dump out", "out.dump"],
+    ["tlc Data -dump dot out", "out.dot"],
+    ["tlc Data -config Free -simulate num=1,file=out -depth 3", "out_0_0"],
+  ])("%s", (line, file) => {
+    const cwd = folderWith({ ...FILES, "Free.cfg": "INIT Init NEXT Next", [file]: XML });
+    expectRefused(line, file, cwd);
+    const path = join(cwd, file);
+    writeFileSync(path, "");
+    runIn(cwd, line);
+    expect(readFileSync(path, "utf8")).not.toBe("");
+    appendFileSync(path, "earlier");
+    runIn(cwd, line);
+    expect(readFileSync(path, "utf8")).not.toContain("earlier");
+  });
+
+  it("`save`", () => expectRefused("step main.steps", "data.json", undefined, "save data.json\n"));
+});
+
+describe.skipIf(process.platform === "win32")("a saved run with values of --env", () => {
+  const MODULE = `---- MODULE Token ----
+EXTENDS IOUtils
+VARIABLE x
+Init == x = (IOEnv.TOKEN = "")
+Next == UNCHANGED x
+====`;
+  const folder = () => folderWith({ ...FILES, "Token.tla": MODULE, "Token.cfg": "INIT Init NEXT Next" });
+  const modeOf = (cwd: string) => statSync(join(cwd, "t.run")).mode & 0o777;
+
+  it.each([
+    ["check Token.tla --env TOKEN=dummy --env OTHER=1 --out t.run", ""],
+    ["step Token.tla --env TOKEN=dummy --env OTHER=1", "save t.run\n"],
+  ])("is private, also if it replaces a file, and the command names them: %s", (line, input) => {
+    const cwd = folder();
+    expect(runIn(cwd, line, input).stderr).toContain("t.run contains the value of `TOKEN` from --env.");
+    expect(modeOf(cwd)).toBe(0o600);
+    chmodSync(join(cwd, "t.run"), 0o644);
+    runIn(cwd, line, input);
+    expect(modeOf(cwd)).toBe(0o600);
+  });
+
+  it("unlike one that has none", () => {
+    const cwd = folder();
+    writeFileSync(join(cwd, "t.run"), "");
+    chmodSync(join(cwd, "t.run"), 0o644);
+    expect(runIn(cwd, "check Data.tla --env TOKEN=dummy --out t.run").stderr).not.toContain("saved run");
+    expect(modeOf(cwd)).toBe(0o644);
+  });
+});
+
 describe("refuseOutput", () => {
   it("knows a spec by its name or its text, under any path", () => {
     const folder = folderWith({ ...FILES, "Draft.STEPS": "", "deep/er/notes": "", plain: `// A spec.\n${light}` });
@@ -144,9 +215,9 @@ describe("refuseOutput", () => {
     expect(readFileSync(join(folder, "main.steps"), "utf8")).toBe(FILES["main.steps"]);
   });
 
-  it("accepts a new name, any other file, a device, and an earlier output of the same kind", () => {
-    const folder = folderWith({ ...FILES, "run.cfg": "everystep run\n" });
-    for (const name of ["new.steps", "data.json", "run.cfg"]) refuseOutput(join(folder, name), SAVED_RUN);
+  it("accepts a new name, an empty file, a device, and an earlier output of the same kind", () => {
+    const folder = folderWith({ ...FILES, "run.cfg": "everystep run\n", empty: "" });
+    for (const name of ["new.steps", "empty", "run.cfg"]) refuseOutput(join(folder, name), SAVED_RUN);
     refuseOutput("/dev/null", SAVED_RUN, ["/dev/null"]);
     expect(() => refuseOutput(join(folder, "run.cfg"), TRACE)).toThrow("it is a spec");
   });

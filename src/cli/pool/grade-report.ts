@@ -6,7 +6,7 @@ import { formatCsvRow } from "../../report/formats/table-csv.js";
 import { abridgeList, joinWords } from "../../report/phrases.js";
 import { padToWidth, sanitize, truncate, widthOf } from "../../report/printable-text.js";
 import { plain, type Style } from "../../report/style.js";
-import { formatJunit } from "../../report/test-results.js";
+import { formatJunit, isJunit } from "../../report/test-results.js";
 import type { Absence } from "./grade-answers.js";
 import type { GradeFormat } from "./grade-command.js";
 
@@ -71,6 +71,12 @@ export function formatGrades(lab: string, rows: readonly GradeRow[], format: Gra
         })),
       );
   }
+}
+
+/** True if a file that starts with this text is a report, in any format. */
+export function isGradeReport(start: string): boolean {
+  const table = new RegExp(`^[✓?✗] .*  (${STATUSES.join("|")})\\b|^The solution in .* passes every model`);
+  return table.test(start) || /^name,score,status,|^\{\s*"format": "everystep-grades"/.test(start) || isJunit(start);
 }
 
 /** True if a teacher has to decide. */

@@ -1,8 +1,9 @@
 import type { Outline } from "../../engine/outline.js";
 import { SpecError } from "../../node/check-file.js";
 import { type FileCompilation, inputsOf, type SpecOptions } from "../../node/compile-file.js";
+import { foreignFile } from "../../node/errors.js";
 import { isStandardOutput, writeOutput } from "../../node/files.js";
-import { refuseOutput, SPEC_NAME } from "../../node/outputs.js";
+import { type Output, refuseOutput, SPEC_NAME } from "../../node/outputs.js";
 import { type ProvedVersion, proveVersions } from "../../node/prove-versions.js";
 import type { ProofOptions } from "../../prove/options.js";
 import { formatProofJson } from "../../prove/report/json.js";
@@ -29,12 +30,18 @@ export interface ProveCommand extends SpecOptions, TraceDisplay, Pick<ProofOptio
 
 const STATUSES = { proved: status.holds, fails: status.fails, undecided: status.incomplete };
 
+const OBLIGATIONS: Output = {
+  isOwn: (start) => start.startsWith("; The obligations of "),
+  foreign: foreignFile,
+  refusedNames: SPEC_NAME,
+};
+
 export async function runProve(path: string, command: ProveCommand): Promise<ExitStatus> {
   const { smt, format, claim: claims, every = [] } = command;
   const compilation = await loadFile(path, { ...command, claims, varying: [every].flat() }, format);
   const { model } = compilation;
   if (model === undefined) return status.wrong;
-  if (smt !== undefined) refuseOutput(smt, { refusedNames: SPEC_NAME }, inputsOf(compilation));
+  if (smt !== undefined) refuseOutput(smt, OBLIGATIONS, inputsOf(compilation));
   const proved = await proveOrRefuse(compilation, command);
   if (proved === undefined) return status.wrong;
   const { result, source } = proved;

@@ -1,13 +1,25 @@
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
+import { foreignFile } from "../../node/errors.js";
 import { type Output, refuseOutput } from "../../node/outputs.js";
 import type { TlcFlags } from "./flags.js";
 
 const TRACE_MODULE = /^---- MODULE .* ----\nLOCAL INSTANCE TLC\n\n(CounterExample|Trace) == /;
-const OTHER_TRACE = /^(\{"counterexample":|digraph CounterExample)/;
+const OTHER_TRACE = /^(\{"counterexample":|digraph (CounterExample|MyGraph))/;
 
 /** A file of `-dumpTrace`. A script may have created it empty. */
-export const TRACE: Output = { isOwn: (start) => start === "" || TRACE_MODULE.test(start) || OTHER_TRACE.test(start) };
+export const TRACE: Output = {
+  isOwn: (start) => start === "" || TRACE_MODULE.test(start) || OTHER_TRACE.test(start),
+  foreign: foreignFile,
+};
+
+/** A file of `-simulate file=`. */
+export const WALK: Output = {
+  isOwn: (start) => /^-+ MODULE .* -+\s+(\\\*.*\s+)?STATE_1 ==/.test(start),
+  foreign: foreignFile,
+};
+
+const DUMP: Output = { isOwn: (start) => /^(State \d+:|strict digraph DiskGraph)/.test(start), foreign: foreignFile };
 
 export function snapshotOf(dump: NonNullable<TlcFlags["dump"]>): string | undefined {
   return dump.dot?.includes("snapshot") ? dump.file.replace(/\.dot$/, "_snapshot.dot") : undefined;
@@ -15,8 +27,9 @@ export function snapshotOf(dump: NonNullable<TlcFlags["dump"]>): string | undefi
 
 /** @throws CallError if `refuseOutput` refuses a file that the flags name */
 export function refuseOutputs({ dump, traceFiles, userFile }: TlcFlags, inputs: readonly string[]): void {
-  for (const file of [dump?.file, dump && snapshotOf(dump), userFile])
-    if (file !== undefined) refuseOutput(file, {}, inputs);
+  for (const file of [dump?.file, dump && snapshotOf(dump)]) if (file !== undefined) refuseOutput(file, DUMP, inputs);
+  // A module can print any text, so nothing marks an earlier output.
+  if (userFile !== undefined) refuseOutput(userFile, {}, inputs);
   // The folder of a trace is created with it.
   for (const { file } of traceFiles) if (existsSync(dirname(file))) refuseOutput(file, TRACE, inputs);
 }
