@@ -8,7 +8,7 @@ import { type Lab, REMARKS_SKIPPED } from "../../lab/lab.js";
 import { readLab } from "../../lab/read-lab.js";
 import { attempt } from "../../node/attempt.js";
 import { refuseTla } from "../../node/compile-file.js";
-import { type CallError, callError, fileExists } from "../../node/errors.js";
+import { type CallError, callError, fileExists, foreignFile } from "../../node/errors.js";
 import { createFileReader, isStandardOutput, readSpec, refuseMissingFolder, writeOutput } from "../../node/files.js";
 import { type Output, refuseOutput } from "../../node/outputs.js";
 import { formatDuration, formatSize, formatTimeLimit } from "../../report/phrases.js";
@@ -22,7 +22,15 @@ import { styleFor, writeError, writeOut } from "../terminal.js";
 import { findSubmissions, type Submission } from "./grade-answers.js";
 import type { GradeFormat } from "./grade-command.js";
 import type { GradeJob, GradeSetup } from "./grade-job.js";
-import { formatGrades, formatRow, formatTally, type GradeRow, measureColumn, type Verdict } from "./grade-report.js";
+import {
+  formatGrades,
+  formatRow,
+  formatTally,
+  type GradeRow,
+  isGradeReport,
+  measureColumn,
+  type Verdict,
+} from "./grade-report.js";
 import { ProcessPool } from "./process-pool.js";
 
 export interface GradeCommand {
@@ -46,7 +54,7 @@ const MAX_COSTLY = 3;
 const PROOF_SECONDS = 60;
 
 /** In the folder of a class, such a name would be taken for an answer. */
-const REPORT: Output = { refusedNames: /\.steps$/i };
+const REPORT: Output = { isOwn: isGradeReport, foreign: foreignFile, refusedNames: /\.steps$/i };
 
 type Graded = Verdict & { readonly seconds: number };
 type Grader = (job: GradeJob) => Promise<Graded>;
