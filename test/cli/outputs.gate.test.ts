@@ -65,7 +65,7 @@ function runIn(cwd: string, line: string, input = "") {
 function expectRefused(line: string, file: string, cwd = folderWith(FILES), input = ""): void {
   const before = readFileSync(join(cwd, file));
   const { status, stdout, stderr } = runIn(cwd, line, input);
-  expect(stdout + stderr).toMatch(/cannot be written|E0760|E0795/);
+  expect(stdout + stderr).toMatch(/cannot be written|E0760|is not replaced/);
   expect(status).toBe(line.startsWith("tlc") ? 255 : 2);
   expect(readFileSync(join(cwd, file))).toEqual(before);
 }
