@@ -15,7 +15,7 @@ import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
 import { isStepsModel, languageOf } from "../languages.js";
 import { type FileCompilation, inputsOf, type SpecOptions } from "../node/compile-file.js";
-import { CANNOT_WRITE, CallError, cannotWrite, foreignFile } from "../node/errors.js";
+import { CANNOT_WRITE, CallError, cannotWrite } from "../node/errors.js";
 import { isStandardOutput, pathInCheckout, refuseEmptyPath, writeOutput } from "../node/files.js";
 import { type Output, refuseOutput } from "../node/outputs.js";
 import {
@@ -78,7 +78,7 @@ export interface TestCommand extends Resources, Pick<SpecOptions, "library" | "a
   readonly engine: EngineName | undefined;
 }
 
-const JUNIT: Output = { isOwn: isJunit, foreign: foreignFile };
+const JUNIT: Output = { isOwn: isJunit, isExclusive: true };
 
 export async function runTest(paths: readonly string[], command: TestCommand): Promise<ExitStatus> {
   if (command.root !== undefined) refuseEmptyPath(command.root, "--root");

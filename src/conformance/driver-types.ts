@@ -5,7 +5,6 @@ import type { Outline } from "../engine/outline.js";
 import { isInternal } from "../engine/scopes.js";
 import type { Type } from "../engine/types.js";
 import { languageOf } from "../languages.js";
-import { foreignFile } from "../node/errors.js";
 import { writeOutput } from "../node/files.js";
 import { refuseOutput } from "../node/outputs.js";
 import { groupBy } from "../report/plain-data.js";
@@ -15,7 +14,7 @@ const MARK = "// Written by `everystep types`";
 
 /** @throws CallError if the file cannot be written, or has another content than such types */
 export function writeTypes(model: Outline, path: string): void {
-  refuseOutput(path, { isOwn: (start) => start.startsWith(MARK), foreign: foreignFile });
+  refuseOutput(path, { isOwn: (start) => start.startsWith(MARK), isExclusive: true });
   writeOutput(path, formatDriverTypes(model));
 }
 

@@ -8,7 +8,7 @@ import type { Outline } from "../engine/outline.js";
 import { isInternal } from "../engine/scopes.js";
 import { languageOf } from "../languages.js";
 import { attempt } from "../node/attempt.js";
-import { cannotWrite, foreignFile } from "../node/errors.js";
+import { cannotWrite } from "../node/errors.js";
 import { orCannotWrite } from "../node/files.js";
 import { type Output, refuseOutput } from "../node/outputs.js";
 import { itfHead, itfText, toItf, UNIT } from "../report/formats/itf.js";
@@ -29,7 +29,7 @@ export const ACTION = "mbt::actionTaken";
 export const PICKS = "mbt::nondetPicks";
 
 const TITLE = "a path written by everystep paths";
-const PATH: Output = { isOwn: (start) => start.includes(`"description":"${TITLE}"`), foreign: foreignFile };
+const PATH: Output = { isOwn: (start) => start.includes(`"description":"${TITLE}"`), isExclusive: true };
 
 /** Returns the paths of a test whose program always takes the planned outcome. */
 export function planPaths(model: Outline, options: PathOptions) {

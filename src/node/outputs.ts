@@ -14,7 +14,9 @@ import { isSameFile, isStandardOutput, orCannotWrite, refuseUnwritable, utf16Of 
 export interface Output {
   /** True if a file that starts with this text is an earlier output of the kind. Its name then does not count. */
   readonly isOwn?: (start: string) => boolean;
-  /** If given, the output replaces only its own and empty files, and this is the error for any other. */
+  /** If true, the output replaces only its own files, and empty ones. */
+  readonly isExclusive?: boolean;
+  /** If given, the output replaces only its own files, and this is the error for any other. */
   readonly foreign?: (path: string) => CallError;
   /** Names that the output never gets, not even as a new file. */
   readonly refusedNames?: RegExp;
@@ -22,7 +24,7 @@ export interface Output {
 
 export const SPEC_NAME = /\.(steps|tla|cfg)$/i;
 
-export const SAVED_RUN: Output = { isOwn: (start) => start.startsWith("everystep run\n"), foreign: foreignFile };
+export const SAVED_RUN: Output = { isOwn: (start) => start.startsWith("everystep run\n"), isExclusive: true };
 
 /** Bytes of an existing file that are examined. Long comments may precede the first line of a spec. */
 const START_BYTES = 2 ** 16;
@@ -30,7 +32,7 @@ const START_BYTES = 2 ** 16;
 /**
  * Refuses an output that cannot be written, or that would replace a spec or one of `inputs`.
  *
- * @throws CallError E0702, E0710, E0711, and `output.foreign`
+ * @throws CallError E0702, E0710, E0711, E0795, and `output.foreign`
  */
 export function refuseOutput(path: string, output: Output, inputs: readonly string[] = []): void {
   refuseUnwritable(path);
@@ -43,10 +45,11 @@ export function refuseOutput(path: string, output: Output, inputs: readonly stri
   if (existing === undefined) return;
   const start = attempt(() => withOpenFile(target, "r", readStart));
   if (start !== undefined && output.isOwn?.(start)) return;
+  if (output.foreign !== undefined) throw output.foreign(path);
   if (SPEC_NAME.test(path) || SPEC_NAME.test(target) || isSpecText(start ?? ""))
     throw cannotWrite(path, "it is a spec");
   // A script may have created the file empty, or redirected the output to it.
-  if (output.foreign !== undefined && existing.size > 0 && !isStandardOutput(path)) throw output.foreign(path);
+  if (output.isExclusive && existing.size > 0 && !isStandardOutput(path)) throw foreignFile(path);
 }
 
 /** A spec or a part may have any name. */

@@ -70,7 +70,8 @@ export function formatSavedVariables(path: string, { input }: Pick<Run, "input">
   const names = variablesIn(input);
   if (names.length === 0) return "";
   const values = `${names.length === 1 ? "the value" : "the values"} of ${joinCode(names)}`;
-  return `${sanitize(`The saved run ${path} contains ${values} from --env. Anyone who gets the file can read that.`)}\n`;
+  const line = `The saved run ${path} contains ${values} from --env. Anyone who gets the file can read that.`;
+  return `${sanitize(line)}\n`;
 }
 
 function variablesIn(input: SpecInput | undefined): string[] {

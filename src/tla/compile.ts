@@ -124,7 +124,7 @@ function compileLoaded(
     if (assumption !== undefined) {
       const { error, span, isFalse } = assumption;
       const unused = classes.map(({ name }) => ({ message: `${name} was not used` }));
-      const notes = [...error.notes, ...unused, ...spec.moduleRemarks.map(({ message }) => ({ message }))];
+      const notes = [...error.notes, ...unused, ...spec.moduleNotes.map(({ message }) => ({ message }))];
       return { ...refuse([{ ...error, notes }]), ...data, assumption: span, isAssumptionFalse: isFalse };
     }
     refuseMissingData(machine);

@@ -2,7 +2,6 @@ import type { Diagnostic } from "../base/diagnostic.js";
 import type { OldValueNote, PlusCalChoice, PlusCalUsed } from "../base/pluscal.js";
 import type { Source, Span } from "../base/source.js";
 import type { SpecData } from "../base/spec-data.js";
-import type { Remark } from "../engine/remark.js";
 
 /*
  * A root module with its configuration, after names are resolved. Each use of a name points to its declaration, so the
@@ -185,6 +184,13 @@ export interface SpecInput {
   readonly data?: SpecData | undefined;
 }
 
+export interface ModuleNote {
+  readonly code: "community module" | "own module";
+  /** The name of the module in its file. */
+  readonly span: Span;
+  readonly message: string;
+}
+
 export interface Spec {
   readonly name: string;
   readonly input: SpecInput;
@@ -196,7 +202,7 @@ export interface Spec {
   /** Those about its PlusCal algorithms. */
   readonly notes: readonly OldValueNote[];
   /** Which of its files are community modules, and which only have the name of one. */
-  readonly moduleRemarks: readonly Remark[];
+  readonly moduleNotes: readonly ModuleNote[];
   /** True if it uses an operator of such a file with a built-in body. */
   readonly hasOverrides: boolean;
   /** Otherwise, the offsets of the texts with those bodies. */

@@ -54,12 +54,15 @@ function failingOnce(
 
 const read = (cwd: string, name: string): string => readFileSync(join(cwd, name), "latin1");
 
+const OLD_RUN = "everystep run\nold";
+const OLD_REPORT = '<?xml version="1.0"?>\n<testsuites/>';
+
 test("check --out", () => {
   const calls = failingOnce(
     ["check", "a.steps", "--out", "a.run"],
-    { "a.steps": light, "a.run": "old" },
+    { "a.steps": light, "a.run": OLD_RUN },
     (ended, cwd) => {
-      const isOld = read(cwd, "a.run") === "old";
+      const isOld = read(cwd, "a.run") === OLD_RUN;
       expect(ended.stdout).toContain("Holds: every reachable state was visited.");
       expect([ended.status, ended.stderr]).toEqual(isOld ? [2, expect.stringContaining("E0710")] : [0, ""]);
       if (!isOld) expect(run(process.execPath, [builtCommand(), "trace", "a.run"], { cwd }).status).toBe(0);
@@ -70,8 +73,8 @@ test("check --out", () => {
 
 test("test --junit", () => {
   const args = ["test", "a.steps", "--junit", "a.xml"];
-  const calls = failingOnce(args, { "a.steps": light, "a.xml": "old" }, (ended, cwd) => {
-    const isOld = read(cwd, "a.xml") === "old";
+  const calls = failingOnce(args, { "a.steps": light, "a.xml": OLD_REPORT }, (ended, cwd) => {
+    const isOld = read(cwd, "a.xml") === OLD_REPORT;
     expect(ended.stdout).toContain("2 passed");
     expect([ended.status, ended.stderr]).toEqual(isOld ? [2, expect.stringContaining("E0710")] : [0, ""]);
     if (!isOld) expect(read(cwd, "a.xml")).toMatch(/<\/testsuites>\n$/);

@@ -8,7 +8,7 @@ import { type Lab, REMARKS_SKIPPED } from "../../lab/lab.js";
 import { readLab } from "../../lab/read-lab.js";
 import { attempt } from "../../node/attempt.js";
 import { refuseTla } from "../../node/compile-file.js";
-import { type CallError, callError, fileExists, foreignFile } from "../../node/errors.js";
+import { type CallError, callError, fileExists } from "../../node/errors.js";
 import { createFileReader, isStandardOutput, readSpec, refuseMissingFolder, writeOutput } from "../../node/files.js";
 import { type Output, refuseOutput } from "../../node/outputs.js";
 import { formatDuration, formatSize, formatTimeLimit } from "../../report/phrases.js";
@@ -54,7 +54,7 @@ const MAX_COSTLY = 3;
 const PROOF_SECONDS = 60;
 
 /** In the folder of a class, such a name would be taken for an answer. */
-const REPORT: Output = { isOwn: isGradeReport, foreign: foreignFile, refusedNames: /\.steps$/i };
+const REPORT: Output = { isOwn: isGradeReport, isExclusive: true, refusedNames: /\.steps$/i };
 
 type Graded = Verdict & { readonly seconds: number };
 type Grader = (job: GradeJob) => Promise<Graded>;

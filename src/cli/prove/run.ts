@@ -1,7 +1,6 @@
 import type { Outline } from "../../engine/outline.js";
 import { SpecError } from "../../node/check-file.js";
 import { type FileCompilation, inputsOf, type SpecOptions } from "../../node/compile-file.js";
-import { foreignFile } from "../../node/errors.js";
 import { isStandardOutput, writeOutput } from "../../node/files.js";
 import { type Output, refuseOutput, SPEC_NAME } from "../../node/outputs.js";
 import { type ProvedVersion, proveVersions } from "../../node/prove-versions.js";
@@ -32,7 +31,7 @@ const STATUSES = { proved: status.holds, fails: status.fails, undecided: status.
 
 const OBLIGATIONS: Output = {
   isOwn: (start) => start.startsWith("; The obligations of "),
-  foreign: foreignFile,
+  isExclusive: true,
   refusedNames: SPEC_NAME,
 };
 

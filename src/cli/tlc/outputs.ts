@@ -1,6 +1,5 @@
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
-import { foreignFile } from "../../node/errors.js";
 import { type Output, refuseOutput } from "../../node/outputs.js";
 import type { TlcFlags } from "./flags.js";
 
@@ -10,16 +9,16 @@ const OTHER_TRACE = /^(\{"counterexample":|digraph (CounterExample|MyGraph))/;
 /** A file of `-dumpTrace`. A script may have created it empty. */
 export const TRACE: Output = {
   isOwn: (start) => start === "" || TRACE_MODULE.test(start) || OTHER_TRACE.test(start),
-  foreign: foreignFile,
+  isExclusive: true,
 };
 
 /** A file of `-simulate file=`. */
 export const WALK: Output = {
   isOwn: (start) => /^-+ MODULE .* -+\s+(\\\*.*\s+)?STATE_1 ==/.test(start),
-  foreign: foreignFile,
+  isExclusive: true,
 };
 
-const DUMP: Output = { isOwn: (start) => /^(State \d+:|strict digraph DiskGraph)/.test(start), foreign: foreignFile };
+const DUMP: Output = { isOwn: (start) => /^(State \d+:|strict digraph DiskGraph)/.test(start), isExclusive: true };
 
 export function snapshotOf(dump: NonNullable<TlcFlags["dump"]>): string | undefined {
   return dump.dot?.includes("snapshot") ? dump.file.replace(/\.dot$/, "_snapshot.dot") : undefined;

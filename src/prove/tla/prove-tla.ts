@@ -258,7 +258,7 @@ function restate(found: ProofResult, { proof, selected, printed, search }: Task)
   return {
     spec: model.name,
     file: model.source.name,
-    remarks: model.spec.moduleRemarks,
+    remarks: model.moduleRemarks,
     language: "tla",
     model: undefined,
     pluscal: model.pluscal,

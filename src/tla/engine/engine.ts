@@ -168,12 +168,7 @@ function conclude(
   const ofReduction = [...symmetryFindings(machine.spec, isAsymmetric), ...ofView];
   const findings = [...fileFindings, ...ofSearch, ...ofReduction];
   const concluded: CheckResult = {
-    ...replaceRemarks("finding", result, [
-      ...findings,
-      ...samples,
-      ...machine.spec.notes,
-      ...machine.spec.moduleRemarks,
-    ]),
+    ...replaceRemarks("finding", result, [...findings, ...samples, ...machine.spec.notes, ...model.moduleRemarks]),
     status: faults.length > 0 ? "fails" : result.status,
     ...verdicts,
     ...ofPossible,

@@ -1,5 +1,6 @@
 import { defaultEntriesOf } from "../../base/default-config.js";
 import type { ClaimOutline, Outline } from "../../engine/outline.js";
+import type { Remark } from "../../engine/remark.js";
 import type { Finding, NamedValue } from "../../engine/result.js";
 import type { Spec, SpecInput } from "../core.js";
 import { datumOf } from "./explain/parts.js";
@@ -16,6 +17,7 @@ export interface TlaModel extends Outline {
   readonly constants: readonly NamedValue[];
   /** The findings about its files, which every check reports. */
   readonly fileFindings: readonly Finding[];
+  readonly moduleRemarks: readonly Remark[];
   /** See `CompileTlaOptions`. */
   readonly listSiblings?: (() => readonly SpecInput["config"][]) | undefined;
 }
@@ -35,7 +37,7 @@ export function modelOf(
     ...(spec.pluscal.length > 0 && { pluscal: spec.pluscal }),
     ...((spec.isCorrected || spec.hasOverrides) && { isCorrected: true }),
     ...(spec.hasOverrides && { hasOverrides: true }),
-    moduleRemarks: spec.moduleRemarks,
+    moduleRemarks: spec.moduleNotes.map((note) => ({ ...note, level: "assumption", claims: [] })),
     defaultConfig: defaultEntriesOf(spec.input.config),
     chosen: undefined,
     constants,

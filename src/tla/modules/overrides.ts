@@ -1,17 +1,16 @@
 import { joinCode } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
-import type { Remark } from "../../engine/remark.js";
-import type { Definition, Expr, Named, Spec } from "../core.js";
+import type { Definition, Expr, ModuleNote, Named, Spec } from "../core.js";
 import { reachedBy } from "../expressions.js";
-import { recognise } from "../library/published.js";
 import { passOn } from "./context.js";
 import { Loader } from "./loader.js";
+import { recognise } from "./published.js";
 import type { Module } from "./scope.js";
 
 /** Gives built-in bodies to the operators that TLC overrides, in the files of community modules. */
 export class Overrides {
   readonly #published: Module[] = [];
-  readonly #remarksOnOwn: Remark[] = [];
+  readonly #notesOnOwn: ModuleNote[] = [];
   /** The name of the operator, for each new body. */
   readonly #names = new Map<Expr, string>();
   /** The offsets of the built-in texts that this has added to the file table. */
@@ -27,7 +26,7 @@ export class Overrides {
       const namesake = module.isBuiltIn || module.outer ? undefined : recognise(module.syntax);
       if (namesake === undefined) continue;
       if (!namesake.isPublished) {
-        this.#remarksOnOwn.push(remarkOnOwn(module, namesake.overridden));
+        this.#notesOnOwn.push(noteOnOwn(module, namesake.overridden));
         continue;
       }
       this.#published.push(module);
@@ -45,15 +44,15 @@ export class Overrides {
   }
 
   /** `entries` are the formulas that a check evaluates. */
-  usedBy(entries: readonly (Named | undefined)[]): Pick<Spec, "moduleRemarks" | "hasOverrides" | "unusedTexts"> {
+  usedBy(entries: readonly (Named | undefined)[]): Pick<Spec, "moduleNotes" | "hasOverrides" | "unusedTexts"> {
     const reached = this.#names.size === 0 ? [] : reachedBy(entries);
     const called = reached.flatMap((expr) =>
       expr.kind === "call" && expr.target.kind === "definition" ? (this.#names.get(expr.target.body) ?? []) : [],
     );
     const used = [...new Set(called)].sort();
-    const ofPublished = this.#published.length === 0 ? [] : [remarkOnPublished(this.#published, used)];
+    const ofPublished = this.#published.length === 0 ? [] : [noteOnPublished(this.#published, used)];
     return {
-      moduleRemarks: [...ofPublished, ...this.#remarksOnOwn],
+      moduleNotes: [...ofPublished, ...this.#notesOnOwn],
       hasOverrides: used.length > 0,
       unusedTexts: used.length > 0 ? [] : this.#starts,
     };
@@ -66,7 +65,7 @@ function bodyFor({ parameters }: Definition, target: Definition): Expr {
   return target.body.kind === "native" ? { ...target.body, args } : { kind: "call", span, target, args };
 }
 
-function remarkOnPublished(modules: readonly Module[], used: readonly string[]): Remark {
+function noteOnPublished(modules: readonly Module[], used: readonly string[]): ModuleNote {
   const names = joinCode(modules.map(({ name }) => name).sort());
   const subject = modules.length === 1 ? `${names} is the community module` : `${names} are the community modules`;
   const effect =
@@ -74,11 +73,11 @@ function remarkOnPublished(modules: readonly Module[], used: readonly string[]):
       ? ", and the model uses no operator that TLC overrides"
       : `: as in TLC, built-in code replaces the written ${joinCode(used)}`;
   const { span } = present(modules.at(-1)).syntax.name;
-  return { code: "community module", level: "assumption", claims: [], span, message: subject + effect };
+  return { code: "community module", span, message: subject + effect };
 }
 
-function remarkOnOwn({ name, syntax }: Module, overridden: readonly string[]): Remark {
+function noteOnOwn({ name, syntax }: Module, overridden: readonly string[]): ModuleNote {
   const inTlc = overridden.length === 0 ? "" : `, but TLC's overrides would replace its ${joinCode(overridden)}`;
   const message = `\`${name}\` is your own module, not the community module: it counts as it is written${inTlc}`;
-  return { code: "own module", level: "assumption", claims: [], span: syntax.name.span, message };
+  return { code: "own module", span: syntax.name.span, message };
 }

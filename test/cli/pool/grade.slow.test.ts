@@ -143,7 +143,7 @@ describe("everystep grade", () => {
       "class/007.steps": LAB.replace("cars <= Places", "true"),
       "class/1e5.steps": WRONG,
       "class/\u001b[2J.txt": RIGHT,
-      "class/grades.csv": "of an earlier call",
+      "class/grades.csv": "name,score,status,model,cause,ignored,file\n",
     });
     symlinkSync("=A1.steps", join(cwd, "class/copy.steps"));
     const { status, stdout } = grade(cwd, "class", "--format", "csv", "--output", "class/grades.csv");

@@ -27,7 +27,7 @@ function errorsOf(bodies: Bodies, config = ""): string[] {
 }
 
 const specOf = (bodies: Bodies) => present(loadSpec(optionsOf(bodies)).spec);
-const messagesOf = (bodies: Bodies) => specOf(bodies).moduleRemarks.map(({ message }) => message);
+const messagesOf = (bodies: Bodies) => specOf(bodies).moduleNotes.map(({ message }) => message);
 
 describe("the file of a community module", () => {
   it.each([

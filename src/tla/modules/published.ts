@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
+import { libraryModule } from "../library/index.js";
 import type * as ast from "../syntax/ast.js";
 import { parseModules } from "../syntax/parse.js";
-import { libraryModule } from "./index.js";
 
 /*
  * Recognises the file of a community module. TLC replaces some of its definitions by Java code, wherever it has found
