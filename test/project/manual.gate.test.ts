@@ -94,8 +94,9 @@ describe("the manual", () => {
   });
 
   it("names old releases only in the changelog and the page on upgrades", () => {
-    const [, ...releases] = read("CHANGELOG.md").match(/(?<=^## )\d+\.\d+\.\d+/gm) ?? [];
-    expect(releases).toContain("0.1.0");
+    const [, previous = ""] = read("CHANGELOG.md").match(/(?<=^## 0\.)\d+/gm) ?? [];
+    const releases = Array.from({ length: Number(previous) }, (_, at) => `0.${at + 1}.0`);
+    expect(releases).toContain("0.12.0");
     const isRemark = (line: string): boolean =>
       /\b(earlier|older|old|previous) releases?\b/i.test(line) ||
       (line.match(/\d+(\.\d+)+/g) ?? []).some((version) => releases.includes(version));

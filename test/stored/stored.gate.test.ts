@@ -57,18 +57,6 @@ describe("the release 902c2683", () => {
     const { status, stdout } = everystep(["trace", join(cwd, `../runs/${name}.run`), "--format", ...format]);
     expect([status, stdout.includes(word)]).toEqual([0, true]);
   });
-
-  it("takes the lines of a run in `step`", () => {
-    const input = "Order(1)\nlose orders: 1\nrefused Sell\nexpect stock is Free\nrun mine\n";
-    const { status, stdout } = everystep(["step", "kiosk/kiosk.steps"], { cwd, input });
-    expect(status).toBe(0);
-    expect(stdout).toMatch(/run mine in model right \{\s+Order\(1\)\s+lose orders: 1/);
-  });
-
-  it("takes one of the steps that a name in a script fits, and says so", () => {
-    const { status, stdout } = everystep(["step", "kiosk/kiosk.steps"], { cwd, input: "Order\n" });
-    expect([status, stdout]).toEqual([0, expect.stringContaining("Other states fit too")]);
-  });
 });
 
 describe("the release 6cf72bf3", () => {

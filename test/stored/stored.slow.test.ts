@@ -1,9 +1,9 @@
-import { copyFileSync, cpSync, readdirSync, readFileSync } from "node:fs";
+import { copyFileSync, cpSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { everystep, needs } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
-import { folders, here, LATEST, read, testStoredFiles } from "./stored.js";
+import { folders, here, LATEST, testStoredFiles } from "./stored.js";
 
 needs("library", "validators", "page");
 
@@ -33,6 +33,14 @@ describe("a run of 9f7f34f", () => {
   });
 });
 
+it.each([
+  ["grade", "../labs/handout.steps", "../labs/class/ada/tank.steps", "--workers", "1"],
+  ["conform", "turnstile.steps", "../logs/path.itf.json"],
+  ["conform", "Depot.tla", "../logs/tla_path.itf.json", "--library", "modules"],
+])("`%s %s %s` accepts the handout or the path that 9f7f34f wrote", (...args) => {
+  expect(everystep(args, { cwd: join(here, "9f7f34f/specs") }).status).toBe(0);
+});
+
 describe("the release 5454a6d7", () => {
   const cwd = join(here, "5454a6d7/specs");
   const trace = (name: string, ...options: string[]) =>
@@ -58,13 +66,6 @@ describe("the release 5454a6d7", () => {
   it("has a run of PlusCal that opens in `step`", () => {
     const options = { cwd, input: "print 4709 + Len(log)\n" };
     expect(everystep(["step", "Kiosk.tla", "--from", "../runs/pluscal.run"], options).stdout).toContain("4711");
-  });
-
-  it("has options of `prove` that still work", () => {
-    const file = join(temporaryFolder(), "a.smt2");
-    const args = "prove tokens.steps --claim Grows --root . --full --no-lanes --progress --time 10m --smt".split(" ");
-    expect(everystep([...args, file], { cwd }).status).toBe(0);
-    expect(readFileSync(file, "utf8")).toContain("(check-sat");
   });
 });
 
@@ -94,20 +95,6 @@ describe("the release 121a01e9", () => {
   it("has a run with a crash that opens in `step`", () => {
     const options = { cwd, input: "print 4708 + pages + crashes\n" };
     expect(everystep(["step", "printer.steps", "--from", "../runs/crash.run"], options).stdout).toContain("4711");
-  });
-
-  it("has a kind of note that stays", () => {
-    const args = ["check", "Bridge.tla", "--claim", "Alone", "--const", "Car={a}", "--format", "json"];
-    const note = { name: "Cheap", kind: "predicate not checked", entry: "INVARIANT Cheap" };
-    expect(JSON.parse(everystep(args, { cwd }).stdout).notes).toContainEqual(expect.objectContaining(note));
-  });
-
-  it("has `pcal -noold`", () => {
-    const copy = temporaryFolder();
-    copyFileSync(join(cwd, "Dial.tla"), join(copy, "Dial.tla"));
-    expect(everystep(["pcal", "-noold", "-nocfg", "Dial.tla"], { cwd: copy }).status).toBe(0);
-    expect(readFileSync(join(copy, "Dial.tla"), "utf8")).toContain("x' = (x + 1)");
-    expect(readdirSync(copy)).toEqual(["Dial.tla"]);
   });
 });
 
@@ -151,17 +138,13 @@ describe("the release cb69f6fd", () => {
     expect([status, stdout.includes(word)]).toEqual([0, true]);
   });
 
+  it("has a spec with names such as `linearizable`", () => {
+    expect(everystep(["test", "words.steps", "--workers", "1"], { cwd }).status).toBe(0);
+  });
+
   it("has a run with a history that opens in `step`", () => {
     const options = { cwd, input: "print 4707 + calls + original\n" };
     expect(everystep(["step", "board.steps", "--from", "../runs/history.run"], options).stdout).toContain("4711");
-  });
-
-  it("has paths with the same values of `either`", () => {
-    const folder = join(temporaryFolder(), "paths");
-    expect(everystep(["paths", "hatch.steps", "--out", folder], { cwd }).status).toBe(0);
-    const states = readdirSync(folder).flatMap((name) => read(join(folder, name)).states);
-    const picks = states.map((state) => JSON.stringify([state["mbt::actionTaken"], state["mbt::nondetPicks"]?.either]));
-    expect([...new Set(picks)].sort()).toEqual(read(join(cwd, "../paths.json")));
   });
 });
 

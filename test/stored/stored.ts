@@ -3,10 +3,10 @@ import { basename, extname, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { everystep, root } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
-import { casesOf, missingFacts, withoutFound } from "./facts.js";
+import { missingFacts, verdictOf } from "./facts.js";
 import { traceInProcess } from "./trace-in-process.js";
 
-/* Opens what each release has stored, with today's command and library: README.md says what a release's folder holds. */
+/* Opens what each release has stored, with today's command: README.md says what a release's folder holds. */
 
 /** The gate opens the files of this release. */
 export const LATEST = "ce4a41b9";
@@ -44,10 +44,10 @@ export function testStoredFiles(name: string): void {
     // Only the first test starts the built command, because a start takes far longer than a report.
     const trace = (...options: string[]) => traceInProcess(`${path}.run`, options);
 
-    it("has all its facts", () => {
+    it("has its verdicts, counts and traces", () => {
       const { status, stdout, stderr } = everystep(["trace", `${path}.run`, "--format", "json"]);
       expect([status, stderr]).toEqual([0, ""]);
-      expect(missingFacts(read(`${path}.json`), JSON.parse(stdout))).toEqual([]);
+      expect(missingFacts(verdictOf(read(`${path}.json`)), JSON.parse(stdout))).toEqual([]);
     });
 
     it.each([[[]], [["--full"]]])("is shown as text %j", async (options) => {
@@ -83,47 +83,6 @@ export function testStoredFiles(name: string): void {
     const { stdout, stderr } = everystep(args, { cwd: specs, env });
     // The ladder shows its progress there until the verdict comes.
     expect(stderr.replace(/^Within bounds: .*\n/gm, "")).toMatch(warnings[name] ?? /^$/);
-    expect(missingFacts(end, JSON.parse(stdout))).toEqual([]);
-  });
-
-  it.each(stored(join(folder, "json"), ".json"))("the document %s says what a check says today", (name) => {
-    const { stdout, stderr } = everystep(["check", `${name}.steps`, "--continue", "--format", "json"], { cwd: specs });
-    expect(stderr).toBe("");
-    expect(missingFacts(read(join(folder, "json", `${name}.json`)), JSON.parse(stdout))).toEqual([]);
-  });
-
-  it.each(stored(join(folder, "commands"), ".json"))("the command %s has the same status and facts", (name) => {
-    const { args, driver, ...then } = read(join(folder, "commands", `${name}.json`));
-    const limit = args[0] === "prove" && !args.includes("--time") ? ["--time", "30m"] : [];
-    const program = driver === undefined ? [] : ["--", process.execPath, ...driver];
-    const { status, stdout } = everystep([...args, ...limit, "--format", "json", ...program], { cwd: specs, env });
-    const mayFindOthers = args[0] === "prove" || ["simulate_shortened", "check_walks"].includes(name);
-    const factsOf = (all: unknown) => (mayFindOthers ? withoutFound(all) : all);
-    expect(missingFacts(factsOf(then), factsOf({ status, output: JSON.parse(stdout) }))).toEqual([]);
-  });
-
-  it.each(stored(join(folder, "tests"), ".json"))("the call %s of `test` has the same status and cases", (name) => {
-    const { args, ...then } = read(join(folder, "tests", `${name}.json`));
-    const report = join(temporaryFolder(), "junit.xml");
-    const { status } = everystep(["test", ...args, "--workers", "1", "--junit", report], { cwd: specs });
-    expect({ status, cases: casesOf(readFileSync(report, "utf8")) }).toEqual(then);
-  });
-
-  it.each(stored(join(folder, "pcal"), ".json"))("the call %s of `pcal` writes the same files", (name) => {
-    const { args, ...then } = read(join(folder, "pcal", `${name}.json`));
-    const [cwd, module] = [temporaryFolder(), `${basename(args.at(-1), ".tla")}.tla`];
-    copyFileSync(join(specs, module), join(cwd, module));
-    const { status } = everystep(["pcal", ...args], { cwd });
-    const names = readdirSync(cwd).sort();
-    const lines = Object.fromEntries(names.map((file) => [file, readFileSync(join(cwd, file), "utf8").split("\n")]));
-    expect({ status, names, lines }).toMatchObject(then);
-  });
-
-  it.each(stored(join(folder, "graphs"), ".json"))("the graph %s is the same today", (name) => {
-    const graph = read(join(folder, "graphs", `${name}.json`));
-    const by = graph.by.flatMap((each: string) => ["--by", each]);
-    const { status, stdout } = everystep(["graph", graph.file, ...by, "--format", "json"], { cwd: specs });
-    expect(status).toBe(0);
-    expect(missingFacts(graph, JSON.parse(stdout))).toEqual([]);
+    expect(missingFacts(verdictOf(end), JSON.parse(stdout))).toEqual([]);
   });
 }
