@@ -64,9 +64,8 @@ export async function activate(context: ExtensionContext): Promise<PreviewPlugin
     Object.assign(server, serverOptions(context.extensionPath));
     return client.isRunning() ? client.restart().catch(() => {}) : start();
   };
-  // The server of an earlier release does not know this request.
   const constantsOf = (uri: string, model: string | undefined) =>
-    client.sendRequest<string[]>(constantsRequest, { uri, model }).catch(() => []);
+    client.sendRequest<string[]>(constantsRequest, { uri, model });
   context.subscriptions.push(
     client,
     explorer,

@@ -18,18 +18,15 @@ function packageOf(extensionPath: string): string {
   const folders = workspace.workspaceFolders?.map(({ uri }) => uri.fsPath) ?? [];
   if (chosen) {
     const folder = resolve(folders[0] ?? "", chosen);
-    if (hasServer(folder)) return folder;
-    void window.showErrorMessage(
-      `The setting everystep.path is ignored: ${folder} has no built Everystep with a language server.`,
-    );
+    if (isBuiltEverystep(folder)) return folder;
+    void window.showErrorMessage(`The setting everystep.path is ignored: ${folder} has no built Everystep.`);
   }
   const candidates = folders.flatMap((folder) => [join(folder, "node_modules/everystep"), folder]);
-  return candidates.find(hasServer) ?? extensionPath;
+  return candidates.find(isBuiltEverystep) ?? extensionPath;
 }
 
-/** True for a package of Everystep with a language server: the first release has none. */
-function hasServer(folder: string): boolean {
-  if (!existsSync(join(folder, "dist/cli/language-server.cjs"))) return false;
+function isBuiltEverystep(folder: string): boolean {
+  if (!existsSync(join(folder, MAIN))) return false;
   try {
     return JSON.parse(readFileSync(join(folder, "package.json"), "utf8")).name === "everystep";
   } catch {

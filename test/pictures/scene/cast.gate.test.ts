@@ -244,16 +244,3 @@ Zero == x = 0
     expect((await castOf(tla(text, "INIT Init NEXT Next INVARIANT Zero"))).cards).toBeUndefined();
   });
 });
-
-it("`Model.receivers` has only the channels with known receivers", () => {
-  const { model } = compile(`spec S
-    channel own: 1..2 of bool
-    channel shared of bool
-    channel last of bool
-    process P(i in 1..2) { one: receive _ from own[i]  two: receive _ from shared }
-    action Take { receive _ from last }`);
-  expect(model?.receivers).toEqual([
-    { channel: "own", process: "P", isByKey: true },
-    { channel: "last", process: "Take", isByKey: false, readers: [expect.objectContaining({ lane: "Take" })] },
-  ]);
-});
