@@ -29,14 +29,8 @@ import { findInconsistentTrace } from "./saved-run.js";
  */
 
 const MAGIC = Buffer.from("everystep checkpoint\n", "latin1");
+/** Each format has only added optional members to the head, so one reader serves all. */
 const FORMAT = 10;
-/** The format of a checkpoint without a limit for labelling. */
-const LOG_FORMAT = 9;
-/** The format of a checkpoint without results of other searches. */
-const ARCHIVE_FORMAT = 8;
-/** The formats of a search without an archive. */
-const LOWERED_FORMAT = 7;
-const UNLOWERED_FORMAT = 6;
 /** The format of release 0.1.0. Its search has no checksum, names or layout. */
 const OLDEST_FORMAT = 5;
 
@@ -91,17 +85,9 @@ function hasMagic(file: number): boolean {
   return readSync(file, start, 0, start.length, null) === start.length && start.equals(MAGIC);
 }
 
-function formatOf({ search, ofFile }: SavedHead): number {
-  if (search.labellingLimit !== undefined) return FORMAT;
-  if (search.log !== undefined || ofFile !== undefined) return LOG_FORMAT;
-  if (search.search.archive !== undefined) return ARCHIVE_FORMAT;
-  return search.shapes === undefined ? UNLOWERED_FORMAT : LOWERED_FORMAT;
-}
-
 function writeAll(file: number, head: SavedHead, pieces: Iterable<Uint8Array>): void {
-  const format = formatOf(head);
-  writeSync(file, Buffer.concat([MAGIC, Buffer.of(format)]));
-  const packed = packr.pack(format >= LOG_FORMAT ? encodeLoneSurrogates(head) : head);
+  writeSync(file, Buffer.concat([MAGIC, Buffer.of(FORMAT)]));
+  const packed = packr.pack(encodeLoneSurrogates(head));
   const length = Buffer.alloc(4);
   length.writeUInt32LE(packed.length);
   const writer = new BlockWriter(file);

@@ -99,9 +99,9 @@ describe("a stored search", () => {
   const model = modelOf(readFileSync(join(folder, "specs/stamps.steps"), "utf8"));
 
   it.each([
-    ["usual_limit", 6, undefined],
-    ["low_limit", 10, LOW_LABELLING_LIMIT],
-  ])("keeps its limit if the checkpoint %s is saved again", async (name, format, limit) => {
+    ["usual_limit", undefined],
+    ["low_limit", LOW_LABELLING_LIMIT],
+  ])("keeps its limit if the checkpoint %s is saved again", async (name, limit) => {
     const [first, second] = [join(temporaryFolder(), "a.saved"), join(temporaryFolder(), "b.saved")];
     copyFileSync(join(folder, "checkpoints", `${name}.saved`), first);
     const stored = new OpenCheckpoint(first);
@@ -109,7 +109,7 @@ describe("a stored search", () => {
     await check(model, { from: stored, keeper: { due: () => false, keep }, signal: AbortSignal.abort() });
     stored.close();
     const from = new OpenCheckpoint(second);
-    expect([readFileSync(second)[21], from.head.labellingLimit]).toEqual([format, limit]);
+    expect([readFileSync(second)[21], from.head.labellingLimit]).toEqual([10, limit]);
     // An earlier release has this checksum, and refuses a snapshot with another.
     expect(from.head.spec === specChecksum(interpret(model, []))).toBe(limit === undefined);
     expect(from.head.search.counts.states).toBeLessThan(3343);
