@@ -46,7 +46,7 @@ async function modelOf(bug) {
 async function seek(bug, seed, patience) {
   // With the flags of the command, V8 spends less time on optimising. The library still starts more slowly.
   (await import("../.modules/cli/supervisor/optimiser.js")).optimiseJavaScriptLater();
-  const { check } = await import("../dist/index.js");
+  const { check } = await import("../dist/agenda/check.js");
   const model = await modelOf(bug);
   const interrupt = new AbortController();
   let found;

@@ -1,5 +1,5 @@
 import type { Diagnostic } from "./base/diagnostic.js";
-import { type WarningOptions, warnAboutUnknown, warnNoEffect } from "./base/option-warnings.js";
+import { refuseUnknownOptions, type WarningOptions, warnNoEffect } from "./base/option-warnings.js";
 import type { Source } from "./base/source.js";
 import type { Outline } from "./engine/outline.js";
 import type { Remark } from "./engine/remark.js";
@@ -65,10 +65,10 @@ export interface FormatReportOptions extends FormatTraceOptions<ReportFormat> {
   readonly warnings?: readonly Warning[] | undefined;
 }
 
-const TRACE_OPTIONS = ["format", "color", "full", "lanes", "columns", "model"];
+const TRACE_OPTIONS = ["format", "color", "full", "lanes", "columns", "model", "onWarning"];
 
-function warnAbout(options: FormatTraceOptions<string>, known: readonly string[]): void {
-  warnAboutUnknown(options, known);
+function vetOptions(options: FormatTraceOptions<string>, known: readonly string[]): void {
+  refuseUnknownOptions(options, known);
   if (options.columns !== undefined && !isOfKind(options.format, "table"))
     warnNoEffect(options, "columns", `it needs the format ${tableFormats.map((name) => `"${name}"`).join(" or ")}`);
 }
@@ -107,7 +107,7 @@ export function formatReport(given: ReleasedCheck | ReleasedSimulation, options:
   const result = fromReleased(given) as CheckResult | SimulationResult;
   return inLanguage(result.language, () => {
     const { model, source = model?.source, claims, why, warnings } = options;
-    warnAbout(options, [...TRACE_OPTIONS, "source", "claims", "why", "warnings"]);
+    vetOptions(options, [...TRACE_OPTIONS, "source", "claims", "why", "warnings"]);
     const display = { ...displayOf(options), source, warnings };
     if ("runs" in result) {
       const format = formatOf(options, simulationFormats);
@@ -133,7 +133,7 @@ export function formatReport(given: ReleasedCheck | ReleasedSimulation, options:
  */
 export function formatTrace(trace: Trace, options: FormatTraceOptions = {}): string {
   return inLanguage(trace.language, () => {
-    warnAbout(options, TRACE_OPTIONS);
+    vetOptions(options, TRACE_OPTIONS);
     const format = formatOf(options, traceFormats);
     if (isFigureFormat(format)) return formatAsFigure({ trace }, format, options);
     if (format === "text") return `${formatTraceLines(trace, displayOf(options)).join("\n")}\n`;
@@ -147,7 +147,7 @@ export function formatDiagnostics(
   source: Source | undefined,
   options: FormatOptions<"text" | "json"> = {},
 ): string {
-  warnAboutUnknown(options, ["format", "color"]);
+  refuseUnknownOptions(options, ["format", "color", "onWarning"]);
   if (formatOf(options, ["text", "json"]) === "json") return formatDiagnosticsJson(diagnostics, source);
   return formatAsText(diagnostics, source, displayOf(options).style);
 }

@@ -1,5 +1,5 @@
 import { check as checkModel } from "./agenda/check.js";
-import { type WarningOptions, warnAboutUnknown, warnNoEffect } from "./base/option-warnings.js";
+import { refuseUnknownOptions, type WarningOptions, warnNoEffect } from "./base/option-warnings.js";
 import type { CheckOptions } from "./check/options.js";
 import { type SimulateOptions, simulate as simulateModel } from "./check/simulation/simulate.js";
 import type { Outline } from "./engine/outline.js";
@@ -12,7 +12,7 @@ import {
 import { type GraphOptions, type GraphResult, stateGraph as graphOf } from "./explore/state-graph.js";
 import { type Compilation, type CompileOptions, compile as compileText } from "./steps/compile.js";
 
-/* The exported functions with options. An option without effect gets a warning: earlier releases accepted it. */
+/* The exported functions with options. An unknown option is a `TypeError`, and one without effect gets a warning. */
 
 /** For each option, whether the reference interpreter has it too. */
 type Known<Options> = Readonly<Record<keyof Options, "both" | "compiled">>;
@@ -47,19 +47,19 @@ const CHECK: Known<CheckOptions> = {
   ...{ keeper: "compiled", from: "compiled" },
 };
 
-function warnAbout(
+function vetOptions(
   options: WarningOptions & Pick<CheckOptions, keyof typeof ENGINE>,
   known: Known<Record<string, 0>>,
 ): void {
   const { engine, workers = 1, threads } = options;
   const warn = (name: string, why: string): void => warnNoEffect(options, name, why);
-  warnAboutUnknown(options, Object.keys(known));
+  refuseUnknownOptions(options, [...Object.keys(known), "onWarning"]);
+  if (engine !== undefined && engine !== "reference" && engine !== "generated")
+    throw new TypeError('the option `engine` must be "generated" or "reference"');
   for (const [name, value] of Object.entries(options)) {
-    if (value === undefined || !Object.hasOwn(known, name) || (name === "workers" && workers === 1)) continue;
+    if (value === undefined || (name === "workers" && workers === 1)) continue;
     if (engine === "reference" && known[name] === "compiled") {
       warn(name, "the reference interpreter does not support it");
-    } else if (name === "engine" && engine !== "reference" && engine !== "generated") {
-      warn(name, 'it must be "generated" or "reference"');
     } else if (name === "workers" && threads === undefined) {
       warn(name, "it needs `threads`, such as `new NodeThreads()` of everystep/node");
     } else if (name === "threads" && options.workers === undefined) {
@@ -70,7 +70,7 @@ function warnAbout(
 
 /** Compiles a text to a model, with the constants of one of its models, or returns all errors in it. */
 export function compile(text: string, options: CompileOptions & WarningOptions = {}): Compilation {
-  warnAbout(options, COMPILE);
+  vetOptions(options, COMPILE);
   return compileText(text, options);
 }
 
@@ -80,21 +80,24 @@ export function compile(text: string, options: CompileOptions & WarningOptions =
  * @throws RangeError if `options.claims` names a claim that the spec does not have
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
-export function check(model: Outline, options: CheckOptions & WarningOptions = {}): Promise<ReleasedCheck> {
-  warnAbout(options, CHECK);
+export async function check(model: Outline, options: CheckOptions & WarningOptions = {}): Promise<ReleasedCheck> {
+  vetOptions(options, CHECK);
   if (options.hunt && options.threads)
     warnNoEffect(options, "threads", "only `checkFile` of everystep/node hunts with several workers");
   return checkModel(model, options).then(toReleasedCheck);
 }
 
 /** Takes random steps, and checks invariants, step invariants and deadlock on the way. */
-export function simulate(model: Outline, options: SimulateOptions & WarningOptions = {}): Promise<ReleasedSimulation> {
-  warnAbout(options, SIMULATE);
+export async function simulate(
+  model: Outline,
+  options: SimulateOptions & WarningOptions = {},
+): Promise<ReleasedSimulation> {
+  vetOptions(options, SIMULATE);
   return simulateModel(model, options).then(toReleasedSimulation);
 }
 
 /** Returns the reachable states of a model and the steps between them, or their projection by some expressions. */
-export function stateGraph(model: Outline, options: GraphOptions & WarningOptions = {}): Promise<GraphResult> {
-  warnAbout(options, GRAPH);
+export async function stateGraph(model: Outline, options: GraphOptions & WarningOptions = {}): Promise<GraphResult> {
+  vetOptions(options, GRAPH);
   return graphOf(model, options);
 }

@@ -11,10 +11,11 @@ export function warnNoEffect(options: WarningOptions, name: string, why: string)
   onWarning(`the option \`${name}\` has no effect: ${why}`);
 }
 
-export function warnAboutUnknown(options: WarningOptions, known: readonly string[]): void {
+/** @throws TypeError if an option that is not `known` has a value */
+export function refuseUnknownOptions(options: object, known: readonly string[]): void {
   for (const [name, value] of Object.entries(options)) {
-    if (value === undefined || name === "onWarning" || known.includes(name)) continue;
+    if (value === undefined || known.includes(name)) continue;
     const likely = suggest(name, known);
-    warnNoEffect(options, name, likely === undefined ? "there is no such option" : `did you mean \`${likely}\`?`);
+    throw new TypeError(`there is no option \`${name}\`${likely ? `; did you mean \`${likely}\`?` : ""}`);
   }
 }

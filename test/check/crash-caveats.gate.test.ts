@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { check as checkWithListeners } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
 import { checkClaims } from "../../src/check/check-claims.js";
 import { listRemarks } from "../../src/engine/remark.js";
@@ -178,7 +179,7 @@ describe("caveats about crashes", () => {
     const controller = new AbortController();
     const options = { signal: controller.signal, onDecided: () => controller.abort() };
     const spec = `${HEAD} var n: int = 0  process Db { a: n := n + 1  on crash { goto a } } invariant C: n >= 0`;
-    const result = await check(modelOf(spec), options);
+    const result = toReleasedCheck(await checkWithListeners(modelOf(spec), options));
     expect([result.status, result.cut]).toEqual(["holds", undefined]);
     expect(sentencesOf(result)).toMatch(/^It is not known .*: that search was interrupted\.$/);
   });

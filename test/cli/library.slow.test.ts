@@ -148,15 +148,14 @@ describe("the formatters", () => {
     expect(library.formatReport(result, { model, why: true })).toBe(report);
   });
 
-  it("warn about unknown options", async () => {
+  it("refuse unknown options", async () => {
     const { result, source } = await checkFile(fileWith(race));
     const trace = result.claims.find(({ name }) => name === "Zero")?.trace;
-    const warnings: string[] = [];
-    const options = { colour: true, onWarning: (text: string) => warnings.push(text) };
-    library.formatReport(result, options);
-    if (trace) library.formatTrace(trace, options);
-    library.formatDiagnostics([], source, options);
-    expect(warnings).toEqual(Array(3).fill("the option `colour` has no effect: did you mean `color`?"));
+    const options: object = { colour: true };
+    const error = new TypeError("there is no option `colour`; did you mean `color`?");
+    expect(() => library.formatReport(result, options)).toThrow(error);
+    expect(() => trace && library.formatTrace(trace, options)).toThrow(error);
+    expect(() => library.formatDiagnostics([], source, options)).toThrow(error);
   });
 
   it("write traces, values, diagnostics, simulations and saved runs", async () => {
@@ -178,15 +177,23 @@ describe("the formatters", () => {
 it.each([
   [{ workers: 2 }, ["`workers` has no effect: it needs `threads`"]],
   [{ threads: { start() {}, end() {} } }, ["`threads` has no effect: it needs `workers`"]],
-  [{ maxstates: 2 }, ["`maxstates` has no effect: did you mean `maxStates`?"]],
   [{ engine: "reference", memory: 1e9 }, ["`memory` has no effect: the reference interpreter"]],
-  [{ engine: "fast" }, ["`engine` has no effect"]],
   [{ engine: "reference", workers: 1, disk: undefined }, []],
 ])("`check` with %j warns about each option without effect", async (options: object, expected) => {
   const { model } = library.compile(race);
   const warnings: string[] = [];
   const result = model && (await library.check(model, { ...options, onWarning: (text) => warnings.push(text) }));
   expect([result?.status, warnings]).toEqual(["fails", expected.map((text) => expect.stringContaining(text))]);
+});
+
+it.each([
+  [{ signals: 2 }, "there is no option `signals`; did you mean `signal`?"],
+  [{ engine: "fast" }, 'the option `engine` must be "generated" or "reference"'],
+])("the functions of `everystep` refuse the options %j", async (options: object, message) => {
+  const { model = expect.unreachable() } = library.compile(race);
+  for (const run of [library.check, library.simulate, library.stateGraph])
+    await expect(run(model, options)).rejects.toThrow(new TypeError(message));
+  expect(() => library.compile(race, options)).toThrow(TypeError);
 });
 
 describe("a spec without claims", () => {
