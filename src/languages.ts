@@ -18,7 +18,7 @@ export type {
   TlcState,
   TlcTrace,
   TlcView,
-} from "./languages/tla/index.js";
+} from "./languages/tla/internal.js";
 
 // The mark lets a bundle drop this. The thread of a search needs only `loadTla`.
 export const steps = /* @__PURE__ */ stepsWith(STEPS_DOUBTS);
@@ -39,6 +39,6 @@ export function isStepsModel(model: Outline): model is Model {
 }
 
 /** Loads the code of TLA+. Only the prover and search threads import it too, so a check of `.steps` lacks it. */
-export function loadTla(): Promise<typeof import("./languages/tla/index.js")> {
-  return import("./languages/tla/index.js");
+export function loadTla(): Promise<typeof import("./languages/tla/internal.js")> {
+  return import("./languages/tla/internal.js");
 }

@@ -1,5 +1,5 @@
-import type { History, HistoryCall } from "everystep";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import type { History, HistoryCall } from "../../src/engine/history.js";
 import { drawHistory } from "../../src/pictures/history.js";
 import {
   explainHistory,

@@ -1,4 +1,5 @@
-import type { Diagnostic, Found, Shown, StepperState, TraceVariable } from "everystep";
+import type { Diagnostic, Found, StepperState, TraceVariable } from "everystep";
+import type { Shown } from "../../src/engine/result.js";
 import { formatAvoidability } from "../../src/explore/avoidability-text.js";
 import { formatOneLine } from "../../src/report/explain-violation.js";
 import { plain } from "../../src/report/style.js";

@@ -13,8 +13,7 @@
 
 export { SpecError } from "../node/check-file.js";
 export { CallError } from "../node/errors.js";
-export type { Coverage, UncoveredStep } from "./coverage.js";
-export type { Action, Driver } from "./driver.js";
+export type { Coverage } from "./coverage.js";
+export type { Driver } from "./driver.js";
 export { ConformanceError } from "./failure.js";
 export { type TestOptions, testProgram } from "./test-program.js";
-export type { Reason } from "./tour.js";

@@ -7,7 +7,7 @@
  * const { result, report } = await checkFile("bakery.steps", { workers: 2 });
  */
 
-export type { ClaimProof, ProofVerdict, ReleasedProof as ProofResult } from "../prove/result.js";
+export type { ClaimProof, ReleasedProof as ProofResult } from "../prove/result.js";
 export {
   type CheckedFile,
   type CheckFileOptions,
@@ -21,7 +21,6 @@ export {
   type ProvedFile,
   type ProveFileOptions,
   proveFile,
-  type ReleasedProgress as ProofProgress,
 } from "./prove-file.js";
 export { loadRun, type Run, saveRun } from "./saved-run.js";
 export { NodeThreads } from "./search-threads.js";

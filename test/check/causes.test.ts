@@ -3,7 +3,8 @@ import { check } from "../../src/agenda/check.js";
 import { causeOf } from "../../src/base/cause.js";
 import { present } from "../../src/base/present.js";
 import { isUnrefutedInside } from "../../src/check/outcome/grant-holds.js";
-import { compileTla, statusOfRefusal } from "../../src/languages/tla/index.js";
+import { compileTla } from "../../src/languages/tla/index.js";
+import { statusOfRefusal } from "../../src/languages/tla/internal.js";
 import { compile } from "../../src/steps/compile.js";
 
 function compileWith(formula: string, config: string) {

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
+import type { History, HistoryCall } from "../../src/engine/history.js";
 import { fromReleased } from "../../src/engine/remarks/released-fields.js";
-import { check, compile, formatReport, type History, type HistoryCall, simulate } from "../../src/index.js";
+import { check, compile, formatReport, simulate } from "../../src/index.js";
 import { drawHistory } from "../../src/pictures/history.js";
 import { formatShape, PALETTE } from "../../src/pictures/svg-file.js";
 import { layOutHistory } from "../../src/report/history/layout.js";

@@ -2,7 +2,8 @@ import { expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { Walk } from "../../src/explore/walk.js";
 import { createStepper } from "../../src/index.js";
-import { compileTla, proposeConfig } from "../../src/languages/tla/index.js";
+import { compileTla } from "../../src/languages/tla/index.js";
+import { proposeConfig } from "../../src/languages/tla/internal.js";
 import { plain } from "../../src/report/style.js";
 
 const compile = (body: string) => compileTla(`---- MODULE M ----\nEXTENDS Naturals\n${body}\n====`, { name: "M.tla" });

@@ -1,5 +1,6 @@
-import type { Shown, StepperState } from "everystep";
+import type { StepperState } from "everystep";
 import { useEffect, useState } from "preact/hooks";
+import type { Shown } from "../../../src/engine/result.js";
 import type { SpecInput } from "../../types.js";
 import type { ExpressionValues } from "../../worker/queries.js";
 import { messageOf, type Session } from "../session/session.js";

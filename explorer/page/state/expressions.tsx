@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
-import type { Shown } from "everystep";
 import { useMemo } from "preact/hooks";
+import type { Shown } from "../../../src/engine/result.js";
 import { hasForm } from "../../../src/report/plain-data.js";
 import { formatShown } from "../../../src/report/trace-table.js";
 import type { Session } from "../session/session.js";

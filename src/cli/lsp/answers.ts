@@ -10,7 +10,8 @@ import {
   type TextDocumentIdentifier,
   type WorkspaceEdit,
 } from "vscode-languageserver/node";
-import type { WorkspaceEdit as Edit, Location } from "../../index.js";
+import type { WorkspaceEdit as Edit } from "../../base/editor/protocol.js";
+import type { Location } from "../../index.js";
 import { completionsFor, hoverFor, symbolsFor, workspaceSymbolsFor } from "./basic-forms.js";
 import type { Documents } from "./documents.js";
 import { snippetsFor } from "./snippets.js";

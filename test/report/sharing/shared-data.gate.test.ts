@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { compileTla, readVariables } from "../../../src/languages/tla/index.js";
+import { compileTla } from "../../../src/languages/tla/index.js";
+import { readVariables } from "../../../src/languages/tla/internal.js";
 import { statusWithWholePaths, withShortPaths } from "../../../src/report/sharing/short-paths.js";
 
 const moduleOf = (body: string) =>

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { applyMutant } from "../../../src/base/mutant.js";
 import { present } from "../../../src/base/present.js";
-import { compileMutant, compileTla, mutantsOfTla, rewriteModule } from "../../../src/languages/tla/index.js";
+import { compileTla, rewriteModule } from "../../../src/languages/tla/index.js";
+import { compileMutant, mutantsOfTla } from "../../../src/languages/tla/internal.js";
 
 const moduleOf = (name: string, body: string): string => `---- MODULE ${name} ----\n${body}\n====\n`;
 const withSteps = (steps: string, name = "M"): string =>
