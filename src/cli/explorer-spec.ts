@@ -137,7 +137,7 @@ export class FollowedModule {
   /** The stamp of each data file. These can be too large to read at each call. */
   #stamps: readonly (readonly [path: string, stamp: string])[] = [];
   /** The compilation of the files as they were last read. It is rejected while one of them cannot be read. */
-  #compiling: Promise<FileCompilation> | undefined;
+  #compiling: Promise<FileCompilation<Outline>> | undefined;
 
   constructor(
     private readonly path: string,

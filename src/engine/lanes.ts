@@ -39,11 +39,7 @@ export interface LaneSource extends LaneSet {
 /** The steps that receive from a channel. */
 export interface Receiver {
   readonly channel: string;
-  readonly process: string;
-  /** True if the key of a mailbox is the parameter of its receiver. */
-  readonly isByKey: boolean;
-  /** `process` is the lane of the first of them. */
-  readonly readers?: readonly Reader[];
+  readonly readers: readonly Reader[];
 }
 
 /** A `receive` of an action or a label. */

@@ -14,6 +14,8 @@ import type { SpecInput } from "../tla/core.js";
 
 /** A saved run. Later releases may add members. */
 export interface SavedRun {
+  /** The version of everystep that wrote the run. Runs before 0.14.0 have none. */
+  readonly version?: string | undefined;
   readonly result: ReleasedCheck;
   readonly source: { readonly name: string; readonly text: string };
   /** The other texts of the file table, in order. Before format 3, values of `--const` are at the end of `source`. */

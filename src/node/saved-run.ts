@@ -13,6 +13,7 @@ import { damagedRun, newerRun, notARun } from "./errors.js";
 import { readBytes, writeOutput } from "./files.js";
 import { decodeLoneSurrogates, encodeLoneSurrogates } from "./lone-surrogates.js";
 import { describeError, loadValidators, type SavedRun } from "./saved-file-types.js";
+import { readVersion } from "./version.js";
 
 /*
  * A saved run: the text `everystep run` and a line break, one byte with the version of the format, then msgpack,
@@ -21,12 +22,8 @@ import { describeError, loadValidators, type SavedRun } from "./saved-file-types
  */
 
 const MAGIC = Buffer.from("everystep run\n", "latin1");
-/** Version 4 is for TLA+: the result names its language, and values may be strings. */
+/** One reader serves all formats. Format 2 added the fields of variants, 3 spans in other texts, and 4 TLA+. */
 const FORMAT = 4;
-/** In version 3, spans may refer to other texts than that of the spec. */
-const FORMAT_OF_STEPS = 3;
-/** In version 2, variants have the names of their fields, and the variables of a trace their types. */
-const FORMAT_OF_ONE_TEXT = 2;
 const MAX_BYTES = limits.runSize.value;
 
 export interface Run {
@@ -51,6 +48,7 @@ export function saveRun(path: string, { result, source, files, input, warnings =
   const kept = remarksOnWarnings(warnings, []).map(({ code, message, span }) => ({ code, message, span }));
   const others = source.others.map(({ source: { name, text }, path: own }) => ({ name, text, path: own }));
   const content: SavedRun = {
+    version: readVersion(),
     result,
     source: { name: source.name, text: source.text },
     others,
@@ -59,10 +57,8 @@ export function saveRun(path: string, { result, source, files, input, warnings =
     ...(kept.length > 0 && { warnings: kept }),
     ...(input && { input }),
   };
-  const ofSteps = others.length === 0 ? FORMAT_OF_ONE_TEXT : FORMAT_OF_STEPS;
-  const format = result.language === "tla" ? FORMAT : ofSteps;
   const packed = gzipSync(packr.pack(encodeLoneSurrogates(content)));
-  writeOutput(path, Buffer.concat([MAGIC, Buffer.of(format), packed]), { isPrivate: variablesIn(input).length > 0 });
+  writeOutput(path, Buffer.concat([MAGIC, Buffer.of(FORMAT), packed]), { isPrivate: variablesIn(input).length > 0 });
 }
 
 /** Returns a line that names the variables of `--env` in a saved run, or an empty text. */

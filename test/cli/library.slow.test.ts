@@ -89,10 +89,9 @@ describe("checkFile", () => {
     const resume = `${path}.saved`;
     await checkFile(path, { ...saved, checkpoint: resume, seconds: 0 });
     await expect(checkFile(path, { ...given, resume })).rejects.toMatchObject({ diagnostic: { code } });
-    const notices: string[] = [];
-    const onNotice = (text: string) => notices.push(text);
-    expect((await checkFile(path, { ...saved, resume, anew: true, onNotice })).result.status).toBe("holds");
-    expect(notices).toEqual(["--anew has no effect without --checkpoint."]);
+    const anew = checkFile(path, { ...saved, resume, anew: true });
+    await expect(anew).rejects.toMatchObject({ diagnostic: { code: "E0767" } });
+    expect((await checkFile(path, { ...saved, resume })).result.status).toBe("holds");
   });
 
   it("reports that a search ended without a checkpoint", async () => {

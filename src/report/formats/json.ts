@@ -75,7 +75,6 @@ export interface CheckDocument
   }[];
   readonly engine: EngineUsed["name"];
   readonly refused: EngineUsed["refused"];
-  readonly interpreted: EngineUsed["interpreted"];
   /** True if the search was repeated without memoisation, because a memoised result was wrong. */
   readonly unmemoised?: boolean | undefined;
   /** True if a TLA+ model was lowered to compiled code. */
@@ -182,7 +181,6 @@ export function formatJson(
     })),
     engine: engine.name,
     refused: engine.refused,
-    interpreted: engine.interpreted,
     unmemoised: engine.isUnmemoised,
     lowered: engine.isLowered,
     spilled: result.spilled === 0 ? undefined : result.spilled,
