@@ -31,11 +31,16 @@ export function Header({ session }: { readonly session: Session }) {
       )}
       <ModelChoice session={session} />
       {session.run.value.kind === "running" ? (
-        <button type="button" class="main" onClick={() => session.cancel()}>
+        <button type="button" class="main" onClick={once(() => session.cancel())}>
           Cancel
         </button>
       ) : (
-        <button type="button" class="main" onClick={() => checkAndShow(session)} title="Check the spec (Ctrl+Enter)">
+        <button
+          type="button"
+          class="main"
+          onClick={once(() => checkAndShow(session))}
+          title="Check the spec (Ctrl+Enter)"
+        >
           Check
         </button>
       )}
@@ -54,6 +59,11 @@ export function Header({ session }: { readonly session: Session }) {
       <PageMenu session={session} />
     </SiteHeader>
   );
+}
+
+/** Check and Cancel take each other's place, so the second click of a double click would undo the first. */
+function once(act: () => unknown) {
+  return ({ detail: clicks }: MouseEvent): unknown => clicks < 2 && act();
 }
 
 function CalmHeader({ session }: { readonly session: Session }) {

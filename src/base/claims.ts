@@ -35,6 +35,8 @@ export interface ChosenModel {
   readonly isReduced?: true;
   /** Present if it has the line `bounded`. Its expectations are then about that rung. */
   readonly bounds?: Bounds;
+  /** That line, which may be in the model after `like`. */
+  readonly boundsSpan?: Span;
   /** Absent if there are none. */
   readonly proofs?: readonly ExpectedProof[];
   /** If it expects a failure: a model that expects none, and the failing claims that the latter omits. */

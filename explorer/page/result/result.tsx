@@ -129,7 +129,8 @@ function Done({ session, spec, report }: DoneProps) {
   const isBrief = status === "fails" && !hasDetails.value && !hasSeveral && outcomes[0]?.trace !== undefined;
   const isStoppedEarly = status === "fails" && outcomes.some((outcome) => outcome.status === "undecided");
   const maxOpenNotes = isCalm.value ? 0 : MAX_OPEN_NOTES;
-  const offers = listOffers(report, labOf(spec) !== undefined);
+  // One next step is enough, and a lab shows no advice.
+  const offersTime = report.isTimedOut && labOf(spec) === undefined && !report.advice.some(({ followUp }) => followUp);
   return (
     <>
       <div class={`verdict ${tone}`} role="status">
@@ -143,16 +144,14 @@ function Done({ session, spec, report }: DoneProps) {
           {hasScene.value && (status === "holds" || activeTab.value === "Scene") && <StartButton session={session} />}
           {report.fault && <SpecErrors session={session} errors={[report.fault]} class="errors fault" />}
         </div>
-        {report.rungs.map((line) => (
-          <p key={line} class="surprise rung">
-            <Prose text={line} />
+        {report.rungs.length > 0 && (
+          <p class="surprise rung">
+            <Prose text={report.rungs.join(" ")} />
           </p>
-        ))}
-        {offers.length > 0 && (
+        )}
+        {offersTime && (
           <p class="suggestion offers">
-            {offers.map((kind) => (
-              <FollowUpButton key={kind} session={session} followUp={{ kind }} />
-            ))}
+            <FollowUpButton session={session} followUp={{ kind: "check" }} />
           </p>
         )}
         {report.rejection && <pre class="rejection">{report.rejection}</pre>}
@@ -215,12 +214,6 @@ function Done({ session, spec, report }: DoneProps) {
       </div>
     </>
   );
-}
-
-/** Returns the further checks that have no button among the advice. A lab shows no advice. */
-function listOffers({ isTimedOut, offersBounds, advice }: CheckReport & { errors?: undefined }, isLab: boolean) {
-  const kinds = [...(isTimedOut ? ["check" as const] : []), ...(offersBounds ? ["bounds" as const] : [])];
-  return isLab ? [] : kinds.filter((kind) => !advice.some(({ followUp }) => followUp?.kind === kind));
 }
 
 const MAX_OPEN_NOTES = 3;

@@ -303,7 +303,9 @@ function lowerChosen(chosen: ast.ModelDeclaration): ir.ChosenModel {
         span,
       })),
     );
-  const bounds = chosen.expectations.flatMap((each) => (each.kind === "bounded" ? each.bounds : []));
+  const bounded = chosen.expectations.filter((each) => each.kind === "bounded");
+  const bounds = bounded.flatMap((each) => each.bounds);
+  const boundsSpan = bounded.at(-1)?.span;
   const comparison = chosen.comparison && { comparison: lowerComparison(chosen.comparison) };
   return {
     name: chosen.name.text,
@@ -312,7 +314,7 @@ function lowerChosen(chosen: ast.ModelDeclaration): ir.ChosenModel {
     ...(proofs.length > 0 && { proofs }),
     ...comparison,
     ...(chosen.expectations.some(({ kind }) => kind === "reduced") && { isReduced: true }),
-    ...(bounds.length > 0 && { bounds: Object.fromEntries(bounds) }),
+    ...(boundsSpan && { bounds: Object.fromEntries(bounds), boundsSpan }),
     span: chosen.span,
   };
 }
