@@ -1,6 +1,6 @@
 import { defaultEntriesOf } from "../../base/default-config.js";
 import type { ClaimOutline, Outline } from "../../engine/outline.js";
-import type { Remark } from "../../engine/remark.js";
+import { type Remark, remarkOn } from "../../engine/remark.js";
 import type { Finding, NamedValue } from "../../engine/result.js";
 import type { Spec, SpecInput } from "../core.js";
 import { datumOf } from "./explain/parts.js";
@@ -37,7 +37,7 @@ export function modelOf(
     ...(spec.pluscal.length > 0 && { pluscal: spec.pluscal }),
     ...((spec.isCorrected || spec.hasOverrides) && { isCorrected: true }),
     ...(spec.hasOverrides && { hasOverrides: true }),
-    moduleRemarks: spec.moduleNotes.map((note) => ({ ...note, level: "assumption", claims: [] })),
+    moduleRemarks: spec.moduleNotes.map(({ code, span, message }) => remarkOn(code, { claims: [], span, message })),
     defaultConfig: defaultEntriesOf(spec.input.config),
     chosen: undefined,
     constants,
