@@ -32,6 +32,19 @@ export interface Diagnostic {
   readonly notes: readonly Note[];
   /** The likely intention: "did you mean `critical`?" */
   readonly hint?: string;
+  /** Present in a warning that the input is not read as it is written. A check then leaves claims undecided. */
+  readonly misreading?: Misreading;
+}
+
+export interface Misreading {
+  /** A short clause that can follow "because". */
+  readonly reason: string;
+  /** The names of the claims that it concerns. If it is missing: all claims, deadlock and errors. */
+  readonly claims?: readonly string[] | undefined;
+}
+
+export function asMisreading(diagnostic: Diagnostic, reason: string, claims?: readonly string[]): Diagnostic {
+  return { ...diagnostic, misreading: { reason, ...(claims && { claims }) } };
 }
 
 /** The words of a hint, with the edit that they name if an editor can make it. */

@@ -1,4 +1,4 @@
-import { type Diagnostic, warning } from "./diagnostic.js";
+import { asMisreading, type Diagnostic, warning } from "./diagnostic.js";
 import { characterAt } from "./source.js";
 import { formatCodePoint } from "./suggest.js";
 
@@ -22,5 +22,5 @@ export function findSwallowedLine(comment: string, start: number): readonly Diag
   const at = lines.slice(0, swallowed).join(" ").length;
   const message = `the line break ${formatCodePoint(comment.charAt(at))} ends no comment: the text after it is ignored`;
   const hint = `replace it by an ordinary line break. If the text is a comment too, begin it with \`${opener}\``;
-  return [warning("W0116", characterAt(start + at), message, { hint })];
+  return [asMisreading(warning("W0116", characterAt(start + at), message, { hint }), "a comment has swallowed a line")];
 }

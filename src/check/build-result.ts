@@ -2,7 +2,7 @@ import { present } from "../base/present.js";
 import type { Engine } from "../engine/engine.js";
 import type { Finding } from "../engine/finding.js";
 import { FEW_ORDERS } from "../engine/history.js";
-import { dataFilesMember, languageMember } from "../engine/outline.js";
+import { dataFilesMember, languageMember, type Outline } from "../engine/outline.js";
 import type { SymmetryUsed } from "../engine/reduction.js";
 import type { Searched, UnforcedCheck } from "../engine/remarks/doubt.js";
 import type { Gap } from "../engine/remarks/gap.js";
@@ -42,13 +42,15 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
     return choicesHere === undefined ? claim : { ...claim, choices: choicesHere };
   });
   const path = (id: number | undefined): readonly PathState<S>[] => (id === undefined ? [] : search.path(id));
+  const gaps = listOpenGaps([...gapsOfSearch(engine, search), ...(context.temporal.gaps ?? [])], claims, engine.model);
+  const hasFailed = verdicts.hasFailed || context.temporal.faults.length > 0;
   const result: CheckResult = {
     ...headOf(engine),
-    status: statusOf(claims, verdicts.hasFailed || context.temporal.faults.length > 0, coverageOf(engine, search)),
+    status: statusOf(claims, hasFailed, { ...coverageOf(engine, search), gaps }),
     exact: search.counters.end === "exhausted",
     counts: { states, initial, steps, depth, outside },
     cut: context.cut,
-    ...gapsMember(gapsOfSearch(engine, search), claims),
+    ...(gaps.length > 0 && { gaps }),
     ...(isCutAmongInitial(search) && { isCutAmongInitial: true }),
     unexplored,
     seconds: context.seconds,
@@ -79,10 +81,10 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
 }
 
 /** Leaves out the gaps whose claims have failed, or are not selected. */
-function gapsMember(all: readonly Gap[], claims: readonly ClaimResult[]): Pick<CheckResult, "gaps"> {
-  const open = claims.filter(({ status }) => status === "undecided").map(({ name }) => name);
-  const gaps = all.filter((gap) => gap.claims?.some((name) => open.includes(name)) ?? true);
-  return gaps.length === 0 ? {} : { gaps };
+function listOpenGaps(all: readonly Gap[], claims: readonly ClaimResult[], model: Outline): readonly Gap[] {
+  const undecided = claims.filter(({ status }) => status === "undecided").map(({ name }) => name);
+  const open = [...undecided, ...(model.postconditions ?? [])];
+  return all.filter((gap) => gap.claims?.some((name) => open.includes(name)) ?? true);
 }
 
 export function describeFaults<S>(engine: Engine<S>, search: SearchResult<S>): FaultResult[] {

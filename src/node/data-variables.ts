@@ -1,4 +1,4 @@
-import { type Diagnostic, joinCode } from "../base/diagnostic.js";
+import { asMisreading, type Diagnostic, hintText, joinCode, suggestionHint } from "../base/diagnostic.js";
 import type { DataHost } from "../tla/core.js";
 import { callError } from "./errors.js";
 
@@ -44,11 +44,18 @@ export function confinedVariables(entries: readonly string[]): Pick<DataHost, "e
       const hint = `to allow it, add \`${hidden.map((name) => `--env ${name}`).join(" ")}\``;
       throw callError("E1440", `the spec may not read ${joinCode(hidden)} from the environment`, hint);
     },
-    warnings: (isNamed) =>
+    warnings: (isNamed, spelt) =>
       [...names].flatMap((name) => {
         const option = `\`--env ${name || '""'}\``;
-        if (!isNamed(name))
-          return idleVariable(`${option} names no variable that the model reads`, "spell it as after `IOEnv`");
+        if (!isNamed(name)) {
+          const unset = spelt.filter((each) => !Object.hasOwn(variables, each));
+          const similar = Object.hasOwn(variables, name) ? hintText(suggestionHint(name, unset)) : undefined;
+          const idle = idleVariable(
+            `${option} names no variable that the model reads`,
+            similar ?? "spell it as after `IOEnv`",
+          );
+          return similar === undefined ? idle : asMisreading(idle, `${option} has no effect`);
+        }
         if (Object.hasOwn(variables, name)) return [];
         return idleVariable(`${option} names a variable that is not set`, `write \`--env ${name}=VALUE\``);
       }),

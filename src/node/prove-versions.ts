@@ -1,6 +1,7 @@
 import { present } from "../base/present.js";
 import type { Source } from "../base/source.js";
 import type { Outline } from "../engine/outline.js";
+import { withoutMisread } from "../prove/misread.js";
 import { DEFAULT_PROOF_SECONDS } from "../prove/options.js";
 import { seeksOnlyLemmas } from "../prove/report/partial-result.js";
 import type { ProofProgress, ProofResult } from "../prove/result.js";
@@ -29,13 +30,15 @@ export async function proveVersions(
 ): Promise<ProvedVersion> {
   const prove = async (version: Outline, seconds: number, report: typeof onSettled) => {
     let isReported = false;
-    const onProgress = (progress: ProofProgress): void => {
+    const onProgress = (found: ProofProgress): void => {
+      const progress = { ...found, result: withoutMisread(found.result, version.misreadings) };
       options.onProgress?.(progress);
       if (isReported || !seeksOnlyLemmas(progress)) return;
       isReported = true;
       report?.(progress.result);
     };
-    return { result: await proveInThread(version, { ...options, seconds, onProgress }), source: version.source };
+    const result = await proveInThread(version, { ...options, seconds, onProgress });
+    return { result: withoutMisread(result, version.misreadings), source: version.source };
   };
   const { seconds = DEFAULT_PROOF_SECONDS } = options;
   const file = await prove(present(model), seconds, renewed ? undefined : onSettled);

@@ -1,10 +1,11 @@
-import { type Diagnostic, inTextOrder, isError } from "../base/diagnostic.js";
+import { asMisreading, type Diagnostic, inTextOrder, isError } from "../base/diagnostic.js";
 import { withinStack } from "../base/limits.js";
 import { isOverlapping, Source } from "../base/source.js";
 import { locateDiagnostic } from "../base/sources/locate.js";
 import { resolvePath } from "../base/sources/paths.js";
 import type { Read } from "../base/sources/read-log.js";
 import { proofWithMemory } from "../base/whole-steps.js";
+import { gapsOfWarnings } from "../engine/remarks/gap.js";
 import { evaluateConstants, examineRefinements } from "../typed/interpreter/semantics/abstract-program.js";
 import { examineConstants } from "../typed/interpreter/semantics/program.js";
 import { errorsInRepairedSpec } from "./check-repaired-spec.js";
@@ -190,11 +191,23 @@ export function compileChosen(
     ...(lowered.model ? findOrderedLoops(lowered.model, lowered.folds ?? []) : []),
     ...constants,
     ...refinements,
+    ...(model ? findSwallowedInAbstracts(model) : []),
   ];
   if (model === undefined || lowered.memory === undefined || diagnostics.some(isError))
     return toCompilation(model, models, source, diagnostics);
   const split = withMemory(model, lowered.memory);
   return toCompilation(split.model, models, source, [...diagnostics, ...split.diagnostics]);
+}
+
+/** A line that is missing from a refined spec concerns only its refinement. */
+function findSwallowedInAbstracts({ claims }: Model): readonly Diagnostic[] {
+  return claims.flatMap(({ name, refinement }) => {
+    if (refinement === undefined) return [];
+    const { source } = refinement.abstract;
+    const reason = "a comment of the refined spec has swallowed a line";
+    const located = findSwallowedLines(source).map((each) => ({ source, ...locateDiagnostic(each, source) }));
+    return located.map((each) => asMisreading(each, reason, [name]));
+  });
 }
 
 /** Returns the value of the constant whose expression ends at an offset. */
@@ -251,5 +264,7 @@ function toCompilation(
     const noted = each === first ? { ...each, notes: [...each.notes, ...causes] } : each;
     return withFix(locateDiagnostic(noted, source), fixOf(each));
   });
-  return { model: errors.length > 0 ? undefined : model, models, diagnostics: ordered, source };
+  const misreadings = gapsOfWarnings(ordered);
+  const marked = model && misreadings.length > 0 ? { ...model, misreadings } : model;
+  return { model: errors.length > 0 ? undefined : marked, models, diagnostics: ordered, source };
 }

@@ -85,6 +85,7 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     symmetry: (selected = claims, labellingLimit) => symmetryOf(program, selected, labellingLimit),
     counters: { tried: system.tried, arms: system.arms, ...system.siteCounters },
     mayCap: () => asWritten(model).constraints.length > 0 && !readsConstrained(asWritten(model)),
+    gaps: () => model.misreadings ?? [],
     fullMailboxes: (arms) => listFullMailboxes(model, arms),
     identity: () => identityOf(program),
     formerIdentity: () => formerIdentityOf(program),

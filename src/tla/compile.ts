@@ -6,15 +6,17 @@ import type { Source, Span } from "../base/source.js";
 import { locateDiagnostic } from "../base/sources/locate.js";
 import type { Language } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
+import { gapsOfWarnings } from "../engine/remarks/gap.js";
 import type { Finding } from "../engine/result.js";
 import type { DataHost, SpecData } from "./core.js";
 import { defaultConfig, withOptionHints } from "./default-config.js";
 import { checkAssumptions } from "./engine/conditions.js";
 import { dataWarnings, readData, refuseMissingData, settleConstants } from "./engine/data.js";
-import { incompleteSubscript, mixedVariables, unknownClaim } from "./engine/errors.js";
+import { mixedVariables, unknownClaim } from "./engine/errors.js";
 import { Machine, type MachineOptions } from "./engine/machine.js";
 import { modelOf } from "./engine/model.js";
 import { withoutHarmlessRenamings } from "./engine/notes/renamings.js";
+import { subscriptWarnings } from "./engine/notes/subscript.js";
 import { refuseSharedIdentifiers } from "./engine/process-identifiers.js";
 import { checkSymmetry } from "./engine/symmetry.js";
 import { Refusal } from "./engine/terms.js";
@@ -132,16 +134,14 @@ function compileLoaded(
     const wrong = checkSymmetry(machine);
     if (wrong !== undefined) return refuse([wrong]);
     livenessOf(machine);
-    const model = { ...modelOf(machine, classes), language, listSiblings: options.listSiblings };
-    return {
-      ...refuse([
-        ...withoutHarmlessRenamings(diagnostics, spec),
-        ...subscriptWarnings(machine),
-        ...dataWarnings(spec, options.host),
-      ]),
-      model,
-      ...data,
-    };
+    const warnings = [
+      ...withoutHarmlessRenamings(diagnostics, spec),
+      ...subscriptWarnings(machine),
+      ...dataWarnings(spec, options.host),
+    ];
+    const misreadings = gapsOfWarnings(warnings);
+    const model = { ...modelOf(machine, classes), language, listSiblings: options.listSiblings, misreadings };
+    return { ...refuse(warnings), model, ...data };
   } catch (error) {
     if (error instanceof Refusal) return refuse([error.diagnostic]);
     if (!(error instanceof CallError)) throw error;
@@ -167,14 +167,6 @@ function refuseMixtures({ spec, evaluator, behaviour, claims }: Machine): void {
     const mixture = evaluator.mixtureIn(term);
     if (mixture !== undefined) throw new Refusal(mixedVariables(mixture));
   }
-}
-
-function subscriptWarnings({ spec, evaluator, behaviour }: Machine): readonly Diagnostic[] {
-  const subscript = behaviour?.subscript;
-  if (subscript === undefined) return [];
-  const used = evaluator.uses(subscript);
-  const missing = spec.variables.filter((variable) => !used.has(variable)).map(({ name }) => name);
-  return missing.length === 0 ? [] : [incompleteSubscript(subscript.expr.span, missing)];
 }
 
 function javaClassesOf({ spec: { name, input, source } }: Machine, { findJavaClass }: CompileTlaOptions) {

@@ -252,7 +252,7 @@ export interface DataHost {
   /** @param wanted the names that the spec may look up */
   environment(wanted: readonly string[]): Readonly<Record<string, string>>;
   /** Returns warnings about the variables that it offers. `isNamed` is false for one that the spec never names. */
-  warnings?(isNamed: (name: string) => boolean): readonly Diagnostic[];
+  warnings?(isNamed: (name: string) => boolean, spelt: readonly string[]): readonly Diagnostic[];
   /** Called repeatedly while a file is parsed, with the bytes of memory that may be needed next. */
   reserve?(path: string, bytes: number): void;
   /** True to read as TLC does: a missing CSV file has no rows, and `NaN` and `Infinity` in JSON are strings. */

@@ -58,7 +58,15 @@ export const rows: Readonly<Record<string, Row>> = {
   wasm: { folders: ["base"] },
   /** Types and values as plain data, which saved traces have. */
   "engine/data": {
-    also: ["engine/types", "engine/datum", "engine/datum-text", "engine/notation", "engine/lanes", "engine/finding"],
+    also: [
+      "engine/types",
+      "engine/datum",
+      "engine/datum-text",
+      "engine/notation",
+      "engine/lanes",
+      "engine/finding",
+      "engine/remarks/gap",
+    ],
     folders: ["base"],
   },
   /** The interface between compiled code and the searches that run it. */
@@ -189,7 +197,7 @@ export const rows: Readonly<Record<string, Row>> = {
     files: ["src/engine/crash-caveat.js", "src/steps/memory/memory.js", "src/steps/memory/settings.js"],
   },
   "steps/compile": {
-    folders: ["base", "steps/syntax", "steps/model", "typed/interpreter/semantics"],
+    folders: ["base", "engine/data", "steps/syntax", "steps/model", "typed/interpreter/semantics"],
     files: [
       "src/steps/findings/sequence-order.js",
       "src/steps/memory/memory.js",

@@ -115,18 +115,17 @@ test("accepting a doubt about one claim keeps it for another", async () => {
   await expectRemark(accepting("Low, deadlock"), remark.message, false, 0, [remark]);
 });
 
-test("liveness without a fair behaviour is in doubt, unless the configuration accepts that", async () => {
+test("liveness without a fair behaviour fails its test, even if the configuration accepts the finding", async () => {
   const [config, fairness, message] = ["\\* @everystep holds Live", "WF_x(x' = 2)", "no behaviour satisfies"];
   await expectRemark(tla(config), message, false, 0);
-  await expectRemark(tla(config, fairness), message, true, 1);
-  const { text } = await run(tla(`${config}\n\\* @accept no fair behaviour`, fairness), true);
-  expect(text).not.toContain(message);
+  for (const own of [config, `${config}\n\\* @accept no fair behaviour`])
+    expect(await run(tla(own, fairness), false)).toMatchObject({ status: 1, text: expect.stringContaining(message) });
 });
 
 test("a warning and an unchecked claim fail a strict test", async () => {
   await expectRemark(steps("holds Low", "invariant Other: x < 1"), "no model checks Other", true, 1);
-  const { status, text } = await run(steps("", "step invariant Idle: x' != x or 1' == 2"), true);
-  expect([status, text]).toEqual([1, expect.stringContaining("expected no `W0106`")]);
+  const { status, text } = await run(steps("", "property Kept: let d = x' - x: always (d > 0)"), true);
+  expect([status, text]).toEqual([1, expect.stringContaining("expected no `W0107`")]);
 });
 
 test("a doubt outweighs an open question", async () => {

@@ -51,7 +51,7 @@ test.each([
   const repaired = text.slice(0, span?.start) + /^write `(.+?)`/.exec(hint)?.[1] + text.slice(span?.end);
   expect(compile(repaired).diagnostics).toEqual([]);
   const statusOf = async (spec: string) => (await check(modelOf(spec), { engine: "reference" })).status;
-  expect([await statusOf(text), await statusOf(repaired)]).toEqual(["holds", "fails"]);
+  expect([await statusOf(text), await statusOf(repaired)]).toEqual(["incomplete", "fails"]);
 });
 
 test.each([

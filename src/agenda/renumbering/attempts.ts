@@ -80,8 +80,10 @@ export class Attempts {
       if (variant === undefined || this.isStopped) return undefined;
       if (!isProofLast && variant.proveEndless(effort) === undefined) return undefined;
       const maxSteps = PER_STATE.steps * budget;
+      // The gaps count when the verdicts are joined.
+      const searched = variant.model.misreadings ? { ...variant.model, misreadings: [] } : variant.model;
       const search = () =>
-        this.#searchBeside(variant.model, size, {
+        this.#searchBeside(searched, size, {
           claims: variant.claims.map((claim) => claimOf(claim, model).name),
           ...own,
           reduce: false,

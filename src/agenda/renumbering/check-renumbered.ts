@@ -5,7 +5,7 @@ import { withUnfinished } from "../../check/outcome/unfinished.js";
 import type { CheckResult } from "../../engine/result.js";
 import { type Attempts, isComplete } from "./attempts.js";
 import { withDoubts } from "./doubts.js";
-import { isOpen, joinClaims, listGained } from "./join.js";
+import { leavesOpen, listGained } from "./join.js";
 
 /*
  * Decides the claims that growing numbers and mailboxes leave open, by a finite variant. task.ts does so beside
@@ -25,7 +25,7 @@ export async function withRenumbering(first: CheckResult, attempts: Attempts): P
   const { decisive, partial } = attempts;
   if (decisive !== undefined) return withDoubts(first, decisive, attempts);
   // The real search may have found the last witness since.
-  if (partial !== undefined && first.status === "incomplete" && !joinClaims(first, partial).some(isOpen))
+  if (partial !== undefined && first.status === "incomplete" && !leavesOpen(first, partial))
     return withDoubts(first, partial, attempts);
   return isLimited(attempts.options) ? first : decideBeyondConstraints(first, attempts);
 }

@@ -14,20 +14,19 @@ export function joinClaims(first: CheckResult, { variant, found, growing }: Renu
   const cutting = first.constraints.map(({ name }) => name);
   return first.claims.map((claim, position) => {
     const isPreserved = position === 0 || variant.claims.includes(position - 1);
-    const gaps = gapsOf(claim.name, first.gaps);
-    const granted = grantHolds({
-      of: "renumbering",
-      found,
-      position,
-      isPreserved,
-      isEndless: growing.length > 0,
-      gaps,
-    });
-    if (!isOpen(claim) || granted.status !== "holds") return claim;
+    const image = { of: "renumbering", found, position, isPreserved, isEndless: growing.length > 0 } as const;
+    if (!isOpen(claim) || grantHolds({ ...image, gaps: [] }).status !== "holds") return claim;
+    const granted = grantHolds({ ...image, gaps: gapsOf(claim.name, first.gaps) });
+    if (granted.status === "undecided") return { ...claim, ...granted };
     const { isUnrefutedInside, ...open } = claim;
     const decided = claim.status === "undecided" ? { ...open, ...granted, reason: undefined } : claim;
     return cutting.length === 0 ? decided : { ...decided, holdsWithout: cutting };
   });
+}
+
+/** True if a longer search could still decide a claim. It closes no gap. */
+export function leavesOpen(first: CheckResult, renumbered: Renumbered): boolean {
+  return joinClaims({ ...first, gaps: undefined }, renumbered).some(isOpen);
 }
 
 /** Returns the claims of `first` about which the variant shows more. */
@@ -53,10 +52,11 @@ export function joinResults(first: CheckResult, renumbered: Renumbered, doubts: 
   });
   // The assumptions of the variant cover more states. A caveat on calls precedes those on crashes.
   const leading = [...listRemarks("assumption", doubts), ...later.filter(({ code }) => code === "label at a call")];
+  const status = statusOfClaims(claims, first.status === "fails");
   const { isCutAmongInitial, ...kept } = first;
   return {
     ...kept,
-    status: statusOfClaims(claims, first.status === "fails"),
+    status: first.gaps && status === "holds" ? "incomplete" : status,
     cut: undefined,
     seconds: doubts.seconds,
     claims,

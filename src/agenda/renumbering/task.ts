@@ -4,7 +4,7 @@ import type { CheckResult } from "../../engine/result.js";
 import type { Task, Turn } from "../task.js";
 import { COSTS, SHORT, TURN, WEIGHTS, workOf } from "../work.js";
 import { type Attempts, isComplete } from "./attempts.js";
-import { isOpen, joinClaims } from "./join.js";
+import { leavesOpen } from "./join.js";
 import { prepareRecord, switchOf, withAttempt } from "./record.js";
 import {
   isPromising,
@@ -100,7 +100,7 @@ async function conclude(
   const states = needsTraces ? Math.min(stage.early, MAX_TRACED_STATES) : REPORTED_STATES;
   const start = await attempts.searchStart(turn.first, states, needsTraces);
   attempts.start = start;
-  if (start.cut?.kind !== "max-states" || joinClaims(start, last).some(isOpen)) return undefined;
+  if (start.cut?.kind !== "max-states" || leavesOpen(start, last)) return undefined;
   attempts.decisive = last;
   return start;
 }

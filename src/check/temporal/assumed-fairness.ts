@@ -1,4 +1,5 @@
 import type { Source } from "../../base/source.js";
+import type { Gap } from "../../engine/remarks/gap.js";
 import type { Finding } from "../../engine/result.js";
 import type { Assumptions, Property } from "../../engine/temporal.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../../engine/time-slices.js";
@@ -66,12 +67,28 @@ export function* findFairnessProblems(graph: Graph, hasAllBehaviours: boolean, s
     (span): Finding => ({ code: "fair to nothing", name: source.slice(span), span }),
   );
   const suspect = spans.find((_, group) => behaviours.isEverEnabled(group) && !behaviours.isEverTaken(group));
-  try {
-    if (hasAllBehaviours && !(yield* behaviours.exist()))
-      findings.push({ code: "no fair behaviour", name: behaviours.assumptions.name, span: suspect ?? first.span });
-  } catch (error) {
-    // No verdict depends on this search.
-    if (!(error instanceof FaultAt || error instanceof AutomatonTooLarge)) throw error;
-  }
+  if (hasAllBehaviours && (yield* hasNoFairBehaviour(graph)))
+    findings.push({ code: "no fair behaviour", name: behaviours.assumptions.name, span: suspect ?? first.span });
   return findings;
+}
+
+const unfairGraphs = new WeakMap<AssumedBehaviours, boolean>();
+
+/** True if `assumedOn` has evaluated assumptions on a complete graph, and none of its behaviours satisfies them. */
+export function* hasNoFairBehaviour(graph: Graph): TimeSliced<boolean> {
+  const behaviours = ofGraphs.get(graph);
+  if (behaviours === undefined || behaviours.assumptions.conjuncts.length === 0) return false;
+  try {
+    if (!unfairGraphs.has(behaviours)) unfairGraphs.set(behaviours, !(yield* behaviours.exist()));
+  } catch (error) {
+    if (!(error instanceof FaultAt || error instanceof AutomatonTooLarge)) throw error;
+    unfairGraphs.set(behaviours, false);
+  }
+  return unfairGraphs.get(behaviours) === true;
+}
+
+export function unfairnessGap(claims: readonly string[]): Gap {
+  const repair =
+    "Correct the fairness that the finding points to: it may only demand steps that the next-state action allows.";
+  return { code: "no fair behaviour", reason: "no behaviour satisfies the fairness", repair, claims };
 }

@@ -2,6 +2,7 @@ import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
 import type { ClaimOutline } from "../../engine/outline.js";
 import type { AnyRemark } from "../../engine/remark.js";
+import type { Gap } from "../../engine/remarks/gap.js";
 import type { FaultResult } from "../../engine/result.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
 import type { TimeSliced, Work } from "../../engine/time-slices.js";
@@ -14,7 +15,7 @@ import { type Coverage, coverageOf, grantHolds, isGranted } from "../outcome/gra
 import type { GraphWithPredicates, SearchResult } from "../outcome/search-result.js";
 import { faultIn, traceOf } from "../outcome/trace.js";
 import { checkAbstractFairness } from "./abstract-fairness.js";
-import { findFairnessProblems } from "./assumed-fairness.js";
+import { findFairnessProblems, hasNoFairBehaviour, unfairnessGap } from "./assumed-fairness.js";
 import { ForcedBranches } from "./forced-branches.js";
 import { graphClaims } from "./graph-claims.js";
 import { MAY_FAIL, OrbitClaims } from "./orbit-claims.js";
@@ -26,6 +27,8 @@ export interface TemporalOutcomes {
   readonly outcomes: ReadonlyMap<number, Outcome>;
   readonly faults: readonly FaultResult[];
   readonly remarks: readonly AnyRemark[];
+  /** Those that only the graph shows. */
+  readonly gaps?: readonly Gap[] | undefined;
   /** A claim whose evaluation may fail in some state of an orbit. Then the search has to visit every state. */
   readonly inconclusive?: number | undefined;
   /** What ended it early: `stop`, exhausted memory, or a disk that could not be read. */
@@ -71,6 +74,8 @@ export class TemporalClaims<S> implements Work {
   readonly #search: SearchResult<S>;
   /** The claims that no fair behaviour of the graph violates. */
   readonly #unrefuted: number[] = [];
+  /** The names of the claims that no behaviour violates, because none is fair. */
+  readonly #vacuous: string[] = [];
 
   constructor(
     engine: Engine<S>,
@@ -127,6 +132,7 @@ export class TemporalClaims<S> implements Work {
       outcomes: this.#outcomes,
       faults: this.#faults,
       remarks: this.#remarks,
+      ...(this.#vacuous.length > 0 && { gaps: [unfairnessGap(this.#vacuous)] }),
       inconclusive: this.#inconclusive,
     };
   }
@@ -168,7 +174,7 @@ export class TemporalClaims<S> implements Work {
       case "step refines":
         return yield* this.#checkRefinement(claim);
       case "property":
-        return (yield* this.#checkProperty(claim)) ?? this.#passOnBehaviours(claim);
+        return (yield* this.#checkProperty(claim)) ?? (yield* this.#passOnBehaviours(claim));
       default:
         return { status: "not checked yet", reason: "it is not a temporal claim" };
     }
@@ -187,7 +193,7 @@ export class TemporalClaims<S> implements Work {
     const mapped = this.#search.abstractSteps?.(check.mapping.spec);
     const found = yield* this.#orbits?.checkAbstractFairness(check, mapped) ??
       checkAbstractFairness(check, this.#engine, graph, this.#semantics, mapped);
-    return found === MAY_FAIL ? this.#addInconclusive(claim) : (found ?? this.#passOnBehaviours(claim));
+    return found === MAY_FAIL ? this.#addInconclusive(claim) : (found ?? (yield* this.#passOnBehaviours(claim)));
   }
 
   /** Reports an error in a fairness declaration. One in its `when` is found while the graph is built. */
@@ -217,9 +223,16 @@ export class TemporalClaims<S> implements Work {
   }
 
   /** If constraints exclude states, the claim is undecided: a behaviour outside them could violate it. */
-  #passOnBehaviours(claim: number): Outcome {
+  *#passOnBehaviours(claim: number): TimeSliced<Outcome> {
     this.#unrefuted.push(claim);
-    const outcome = this.#pass(claim, this.#semantics.staysInConstraints ? "states" : "behaviours");
+    // `everystep tlc` has the rules of TLC.
+    if (this.#semantics.staysInConstraints) return this.#pass(claim, "states");
+    const outcome = this.#pass(claim, "behaviours");
+    if (isGranted(outcome) && (yield* hasNoFairBehaviour(present(this.#source).graph))) {
+      const { name } = claimOf(claim, this.#engine.model);
+      this.#vacuous.push(name);
+      return this.#pass(claim, "behaviours", [unfairnessGap([name])]);
+    }
     if (isGranted(outcome) || !isGranted(this.#pass(claim, "states"))) return outcome;
     const { chosen, claims } = this.#engine.model;
     const advice = chosen?.proofs?.some((each) => each.claim === claims[claim]?.name)
@@ -228,10 +241,11 @@ export class TemporalClaims<S> implements Work {
     return { ...outcome, reason: `${outcome.reason}${advice}` };
   }
 
-  #pass(claim: number, of: Coverage["of"]): Outcome {
+  #pass(claim: number, of: Coverage["of"], ofGraph: readonly Gap[] = []): Outcome {
     const searched = coverageOf(this.#engine, this.#search, claimOf(claim, this.#engine.model).name);
     const hasWholeGraph = this.cut === undefined && this.#source?.graph.isComplete !== false;
-    return grantHolds({ ...searched, of, isComplete: searched.isComplete && hasWholeGraph });
+    const gaps = [...searched.gaps, ...ofGraph];
+    return grantHolds({ ...searched, of, gaps, isComplete: searched.isComplete && hasWholeGraph });
   }
 
   *#checkAlwaysPossible(claim: number, within: readonly string[]): TimeSliced<Outcome | undefined> {

@@ -18,6 +18,6 @@ export const emptyClaims: Words = {
     describe: ({ name }, quote) => `${quote(name)} has no effect: none of these steps ever changes anything`,
   },
   "no fair behaviour": {
-    describe: ({ name }) => `no behaviour satisfies the fairness of ${name}, so liveness holds vacuously`,
+    describe: ({ name }) => `no behaviour satisfies the fairness of ${name}, so no liveness claim can fail`,
   },
 };

@@ -1,3 +1,5 @@
+import type { Diagnostic } from "../../base/diagnostic.js";
+
 /**
  * A reason why even a complete search does not decide a claim: the input was not read as it is written, or the search
  * has left out states that no bound excludes. `grantHolds` leaves such a claim undecided.
@@ -11,6 +13,16 @@ export interface Gap {
   readonly repair: string;
   /** The names of the claims that it concerns. If it is missing: all claims, deadlock and errors. */
   readonly claims?: readonly string[] | undefined;
+}
+
+/** Returns a gap for each warning that the input is not read as it is written. */
+export function gapsOfWarnings(warnings: readonly Diagnostic[]): readonly Gap[] {
+  const gaps = warnings.flatMap(({ code, misreading, hint }): Gap | [] => {
+    if (misreading === undefined) return [];
+    const repair = `Mend the warning ${code}${hint === undefined ? "" : `: ${hint}`}${hint?.endsWith("?") ? "" : "."}`;
+    return { ...misreading, code, repair };
+  });
+  return [...new Map(gaps.map((gap) => [JSON.stringify(gap), gap])).values()];
 }
 
 /** Returns the gaps that concern a claim. Without a claim, returns those that concern the whole check. */

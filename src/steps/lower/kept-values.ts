@@ -1,4 +1,4 @@
-import type { Diagnostic } from "../../base/diagnostic.js";
+import { asMisreading, type Diagnostic } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
 import { isInside, type Span } from "../../base/source.js";
 import { type Level, ownLevelOf } from "../../typed/ir/analysis/levels.js";
@@ -37,8 +37,13 @@ interface Use {
 /** Adds to `warnings`, whose keys are the starts of their spans, and replaces none. */
 export function warnOfKeptValues(model: Model, warnings: Map<number, Diagnostic>): void {
   const claims = model.claims.filter(({ kind }) => kind === "step invariant" || kind === "property");
-  for (const root of [...claims.map((each) => each.predicate), ...model.fairness.map((each) => each.condition)])
-    if (root !== undefined) new KeptValues(model, root, warnings).visit(root, new Map(), true);
+  const fair = model.claims.filter(({ kind }) => kind === "property" || kind === "refines").map(({ name }) => name);
+  const roots = [
+    ...claims.map(({ predicate, name }) => ({ root: predicate, names: [name] })),
+    ...model.fairness.map(({ condition }) => ({ root: condition, names: fair })),
+  ];
+  for (const { root, names } of roots)
+    if (root !== undefined) new KeptValues(model, root, names, warnings).visit(root, new Map(), true);
 }
 
 /** Matches texts that need no parentheses before `'`. */
@@ -51,6 +56,8 @@ class KeptValues {
   constructor(
     readonly model: Model,
     readonly root: Expr,
+    /** The claims that depend on the root. */
+    readonly claims: readonly string[],
     readonly warnings: Map<number, Diagnostic>,
   ) {}
 
@@ -126,7 +133,7 @@ class KeptValues {
     if (uses.length > 0) return;
     const argument = allParts(prime, []).find(({ span }) => !isInside(span, prime.span));
     if (argument === undefined || !this.#hasUsefulSibling(prime))
-      this.#add(idleOnConstant((argument ?? prime).span, prime.span));
+      this.#addIdle(idleOnConstant((argument ?? prime).span, prime.span), "'");
   }
 
   /** True if another prime of its definition reads the state, as in `above(x, 0)` for `def above(a, b) = a' > b'`. */
@@ -153,7 +160,8 @@ class KeptValues {
   #warnOfName({ name, origin }: Use, { kind, span }: Expr): void {
     const text = this.#textOf(origin.value);
     const value = { ...origin, text: POSTFIX.test(text) ? text : `(${text})` };
-    this.#add(idleOnName(name.span, name.binding.name, { text: OPERATORS[kind] ?? kind, span }, value));
+    const operator = { text: OPERATORS[kind] ?? kind, span };
+    this.#addIdle(idleOnName(name.span, name.binding.name, operator, value), operator.text);
   }
 
   #has(expr: Expr, level: Level): boolean {
@@ -165,6 +173,14 @@ class KeptValues {
       .slice(span)
       .replace(/\/\/.*/g, "")
       .replace(/\s+/g, " ");
+  }
+
+  /** Several claims can share the definition that has the operator. */
+  #addIdle(warning: Diagnostic, operator: string): void {
+    const { start } = present(warning.span);
+    const known = this.warnings.get(start) ?? warning;
+    const claims = new Set([...(known.misreading?.claims ?? []), ...this.claims]);
+    this.warnings.set(start, asMisreading(known, `a \`${operator}\` has no effect`, [...claims]));
   }
 
   #add(warning: Diagnostic): void {

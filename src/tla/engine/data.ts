@@ -8,6 +8,7 @@ import {
   Evaluator,
   expressionsOf,
   isWriting,
+  listVariableNames,
   namesVariable,
   reachedBy,
   searchedIn,
@@ -36,7 +37,8 @@ export function lateAccess(spec: Spec): Expr | undefined {
 
 /** Returns the warnings about the variables, and the files that were read so far. */
 export function dataWarnings(spec: Spec, host: DataHost | undefined): readonly Diagnostic[] {
-  return [...(host?.warnings?.((name) => namesVariable(spec, name)) ?? []), ...changedNumbersRead(spec)];
+  const ofVariables = host?.warnings?.((name) => namesVariable(spec, name), listVariableNames(spec)) ?? [];
+  return [...ofVariables, ...changedNumbersRead(spec)];
 }
 
 /** Returns the spec with the data that its constant expressions read. */

@@ -4,6 +4,7 @@ import type { Datum } from "../../engine/datum.js";
 import type { Counters, EndedSearch, Engine, EngineEffects, IsPassed } from "../../engine/engine.js";
 import { dataFilesMember } from "../../engine/outline.js";
 import { listRemarks, replaceRemarks, withRemarks } from "../../engine/remark.js";
+import { gapsOf } from "../../engine/remarks/gap.js";
 import type { CheckResult, Explanation } from "../../engine/result.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
@@ -21,6 +22,7 @@ import { hasReadAll } from "./logs/furthest.js";
 import { findRejection, remarkOnUnmatched } from "./logs/rejection.js";
 import type { Machine } from "./machine.js";
 import type { TlaModel } from "./model.js";
+import { listGaps } from "./notes/gaps.js";
 import { possibleMember } from "./possible.js";
 import { type CompiledQuery, compileAlias, compileQuery } from "./query.js";
 import { droppedWritesOf, restoreLastWrites } from "./registers/last-writes.js";
@@ -83,6 +85,7 @@ export function engineOf(
         },
       })),
     counters: countersOf(machine),
+    gaps: (arms) => listGaps(model, arms),
     watch: (counters) => machine.effects.watch(counters),
     effects: effectsOf(machine),
     reportSlowdowns: (listener) => {
@@ -170,7 +173,7 @@ function conclude(
   const concluded: CheckResult = {
     ...replaceRemarks("finding", result, [...findings, ...samples, ...machine.spec.notes, ...model.moduleRemarks]),
     status: faults.length > 0 ? "fails" : result.status,
-    ...verdicts,
+    ...withoutUndecided(verdicts, result),
     ...ofPossible,
     faults: [...result.faults, ...faults],
     noStart: machine.behaviour && result.noStart,
@@ -186,4 +189,12 @@ function conclude(
   const rejection =
     mayHaveLog && (cut === undefined || hasExited) && attempt(() => findRejection(machine, concluded, search));
   return rejection ? { ...concluded, rejection } : concluded;
+}
+
+/** A postcondition that is true only up to a gap gets no verdict. */
+function withoutUndecided(verdicts: Pick<CheckResult, "postconditions">, { gaps }: CheckResult) {
+  const { postconditions } = verdicts;
+  if (postconditions === undefined || gaps === undefined) return verdicts;
+  const decided = postconditions.filter(({ name, status }) => status === "fails" || gapsOf(name, gaps).length === 0);
+  return { ...verdicts, postconditions: decided };
 }

@@ -57,6 +57,11 @@ function wantedVariables(all: readonly Expr[]): { readonly names: readonly strin
   return { names: [...new Set((isExact ? keys : all.filter(isString)).map(({ value }) => value))], isExact };
 }
 
+/** Returns the names that follow `IOEnv`, and all strings if some name is computed. */
+export function listVariableNames(spec: Spec): readonly string[] {
+  return wantedVariables(expressionsOf(spec)).names;
+}
+
 /** True if the spec has the name of a variable, may join it from strings and numbers, or goes through all names. */
 export function namesVariable(spec: Spec, name: string): boolean {
   const all = expressionsOf(spec);

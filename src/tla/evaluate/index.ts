@@ -16,7 +16,16 @@ export {
 } from "../expressions.js";
 export { UNREAD_WRITE } from "../library/index.js";
 export type { AsymmetryWatch } from "./asymmetry.js";
-export { accessOf, aroundSearch, expressionsOf, isWriting, namesVariable, searchedIn, storeOf } from "./data.js";
+export {
+  accessOf,
+  aroundSearch,
+  expressionsOf,
+  isWriting,
+  listVariableNames,
+  namesVariable,
+  searchedIn,
+  storeOf,
+} from "./data.js";
 export { describeMixture, type Mixture } from "./enabled/solved-variables.js";
 export { type Case, Evaluator, type EvaluatorOptions } from "./evaluator.js";
 export { is, part, type Scope, type Term, type TermOf } from "./scope.js";

@@ -1,5 +1,5 @@
 import { cached } from "../../base/cached.js";
-import { suggestionHint } from "../../base/diagnostic.js";
+import { asMisreading, type Hint, suggestionHint, warning } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { suggest } from "../../base/suggest.js";
 import type { Declaration, Definition, Expr, Parameter } from "../core.js";
@@ -22,6 +22,16 @@ export interface Given {
   readonly expr: Expr | undefined;
 }
 
+/** A name to which the configuration gives a value, and which that module lacks. */
+interface UnknownName extends ast.Name {
+  readonly module: Context["module"];
+  readonly arity: number;
+}
+
+function describeUnknown(name: string, owner: string): string {
+  return `\`${owner}\` has no constant or definition ${quote(name)}`;
+}
+
 /** Applies the CONSTANT section of a configuration, and the values of `--const`, to the modules. */
 export class Constants {
   /** For each name that `<-` or `=` replaces, the level of its replacement. */
@@ -30,7 +40,7 @@ export class Constants {
   readonly #inRoot = new Map<Target, Meaning>();
   /** The names that have an entry with an error. */
   readonly #failed = new Set<string>();
-  readonly #unknown: ast.Name[] = [];
+  readonly #unknown: UnknownName[] = [];
 
   constructor(
     private readonly context: Context,
@@ -87,19 +97,48 @@ export class Constants {
     if (module === undefined) {
       const { text, span } = written as ast.Name;
       const names = loader.modules.map((each) => each.name);
-      problems.report(code, span, `the spec uses no module \`${text}\``, { hint: suggestionHint(text, names) });
+      const hint = suggestionHint(text, names);
+      const message = `the spec uses no module \`${text}\``;
+      if (code === codes.noEffect && hint !== undefined) this.#reportDropped(name.text, span, message, hint);
+      else problems.report(code, span, message, { hint });
       return undefined;
     }
+    // `a = a` only introduces a model value.
+    const isModelValue = entry.kind === "value" && entry.value.kind === "modelValue" && entry.value.name === name.text;
     const found = module.names.get(name.text);
     if (found?.kind === "definition" || (found?.kind === "constant" && written === undefined)) return found;
     if (found !== undefined) {
       const hint = found.kind === "variable" ? "a variable gets its first value in the initial predicate" : undefined;
       const message = `the configuration cannot replace ${quote(name.text)}, which is ${describeEntry(found)}`;
-      problems.report(code, name.span, written ? `${message} of \`${module.name}\`` : message, { hint });
+      const whole = written ? `${message} of \`${module.name}\`` : message;
+      if (code === codes.noEffect && !isModelValue) this.#reportDropped(name.text, name.span, whole, hint);
+      else problems.report(code, name.span, whole, { hint });
     } else if (entry.kind === "override") this.#reportUnknown(code, name, module.name, module.names);
-    // `a = a` only introduces a model value.
-    else if (entry.value.kind !== "modelValue" || entry.value.name !== name.text) this.#unknown.push(name);
+    else if (!isModelValue) this.#unknown.push({ ...name, module, arity: entry.operands.length });
     return undefined;
+  }
+
+  /** Warns of a value that was meant for a name of the spec, and has not reached it. */
+  #reportDropped(name: string, span: Span, message: string, hint: Hint | undefined): void {
+    const reason = `the configuration's value for ${quote(name)} has no effect`;
+    this.context.problems.add(asMisreading(warning(codes.noEffect, span, message, { hint }), reason));
+  }
+
+  /** A name that is like none in the spec is probably left over from another model. */
+  #reportIdle(name: UnknownName): void {
+    const { text, span, module } = name;
+    const isOpen = (each: Entry): boolean =>
+      each.kind === "definition" && !this.#inRoot.has(each) && !this.#inModules.has(each);
+    const open = [...module.names].flatMap(([key, each]) => (isOpen(each) && arityOf(each) === name.arity ? key : []));
+    const hint = this.#hintAtHome(text, isOpen) ?? suggestionHint(text, open);
+    if (hint === undefined) this.#reportUnknown(codes.noEffect, name, module.name, module.names);
+    else this.#reportDropped(text, span, describeUnknown(text, module.name), hint);
+  }
+
+  /** Names a module that defines what the root module lacks. */
+  #hintAtHome(text: string, isWanted: (entry: Entry) => boolean): string | undefined {
+    const home = this.context.loader.modules.find(({ names }) => names.has(text) && isWanted(names.get(text) as Entry));
+    return home && `to replace the definition in \`${home.name}\`, write \`${text} <- [${home.name}] …\``;
   }
 
   #reportUnknown(code: string, { text, span }: ast.Name, owner: string, names: ReadonlyMap<string, Entry>): void {
@@ -107,10 +146,8 @@ export class Constants {
     const untranslated = code === codes.constant ? loader.untranslatedIn(module) : undefined;
     if (untranslated !== undefined) problems.addAll(untranslated);
     else {
-      problems.report(code, span, `\`${owner}\` has no constant or definition ${quote(text)}`, () => {
-        const home = loader.modules.find((each) => each.names.get(text)?.kind === "definition");
-        const elsewhere =
-          home && `to replace the definition in \`${home.name}\`, write \`${text} <- [${home.name}] …\``;
+      problems.report(code, span, describeUnknown(text, owner), () => {
+        const elsewhere = this.#hintAtHome(text, ({ kind }) => kind === "definition");
         return { hint: elsewhere ?? suggestionHint(text, names.keys()) };
       });
     }
@@ -225,7 +262,7 @@ export class Constants {
         };
       });
     }
-    for (const name of unknown.values()) this.#reportUnknown(codes.noEffect, name, module.name, module.names);
+    for (const name of unknown.values()) this.#reportIdle(name);
   }
 
   #apply(): void {

@@ -56,7 +56,7 @@ export class Problems {
 
   add(diagnostic: Diagnostic): void {
     const { span, message } = diagnostic;
-    if (!this.#hasRoom(isError(diagnostic))) return;
+    if (!this.#hasRoom(isError(diagnostic)) && diagnostic.misreading === undefined) return;
     if (this.#list.some((each) => each.span?.start === span?.start && each.message === message)) return;
     this.#list.push(diagnostic);
     if (isError(diagnostic)) this.#errors += 1;

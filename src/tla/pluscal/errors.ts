@@ -1,5 +1,13 @@
 /* The reasons to refuse an algorithm. */
-import { type Diagnostic, error, type Hint, type Note, suggestionHint, warning } from "../../base/diagnostic.js";
+import {
+  asMisreading,
+  type Diagnostic,
+  error,
+  type Hint,
+  type Note,
+  suggestionHint,
+  warning,
+} from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { type Named, type Statement, Unreadable } from "./tree.js";
 
@@ -53,7 +61,8 @@ export function assignedBoundName({ name, span }: Named, binder: Span): Diagnost
 
 export function ignoredCode(span: Span): Diagnostic {
   const hint = "move the end of the algorithm behind it, or put it into a comment";
-  return warning("W0222", span, "this code is ignored, because the algorithm has ended", { hint });
+  const ignored = warning("W0222", span, "this code is ignored, because the algorithm has ended", { hint });
+  return asMisreading(ignored, "code behind the end of the algorithm was not read");
 }
 
 /** Without `other`, the translation declares the name. */
@@ -85,5 +94,6 @@ export function tooLarge(span: Span, message = "this algorithm is too large to t
 }
 
 export function ignoredOptions(span: Span, hint: string): Diagnostic {
-  return warning("W0220", span, "the PlusCal options are ignored from here on", { hint });
+  const ignored = warning("W0220", span, "the PlusCal options are ignored from here on", { hint });
+  return asMisreading(ignored, "a PlusCal option was dropped");
 }

@@ -143,18 +143,20 @@ test.each([false, true])(
     Starts == <>ENABLED Go
     Levels == []<>(TLCGet("level") = x + 1)
     Deepens == [][LET level == TLCGet("level") IN level = x + 1 /\ level' = x + 2]_x`;
+    const unrefuted = "only one value of `RandomElement` was tried";
     const expected = {
-      Arrives: "holds",
+      Arrives: unrefuted,
       Stops: "fails",
-      Ends: "holds",
+      Ends: unrefuted,
       Goes: "fails",
-      Starts: "holds",
-      Levels: "holds",
-      Deepens: "holds",
+      Starts: unrefuted,
+      Levels: unrefuted,
+      Deepens: unrefuted,
     };
     const model = modelOf(body, `CHECK_DEADLOCK FALSE PROPERTY ${Object.keys(expected).join(" ")}`, { isNewestFirst });
     const result = await check(model, { continue: true });
-    expect(statuses(result)).toMatchObject(expected);
+    const outcomes = result.claims.map(({ name, status, reason }) => [name, status === "undecided" ? reason : status]);
+    expect(Object.fromEntries(outcomes)).toMatchObject(expected);
     expect(result.counts.states).toBe(4);
     expect(stepsOf).toHaveBeenCalled();
   },

@@ -91,7 +91,7 @@ describe("specs that are not machine closed", () => {
 
   test.each(["WF_vars(Set(7))", "<>(x = 1) /\\ <>(x = 2)"])("no behaviour satisfies %s", async (fair) => {
     const { claim, kinds } = await checked("<>(x = 5)", { next, fair });
-    expect([claim.status, kinds]).toEqual(["holds", ["no fair behaviour"]]);
+    expect([claim.status, kinds]).toEqual(["undecided", ["no fair behaviour"]]);
   });
 
   test("fairness that is never enabled is a finding", async () => {

@@ -1,3 +1,5 @@
+import type { CheckResult } from "../../../src/engine/result.js";
+
 /** A module with the variable `x`, and the verdict of `check`. */
 export interface VerdictCase {
   readonly name: string;
@@ -43,6 +45,13 @@ export function moduleText(name: string, body: string): string {
 export function rootText({ body }: Pick<VerdictCase, "body">): string {
   const rest = body.startsWith("EXTENDS") ? body.replace("EXTENDS", ",") : `\nVARIABLE x\n${body}`;
   return moduleText("M", `EXTENDS Integers, Sequences, FiniteSets, TLC, TLCExt, SequencesExt${rest}`);
+}
+
+export function verdictOf({ faults, status, claims, gaps = [] }: CheckResult): string | undefined {
+  const last = claims.at(-1);
+  if (faults[0] !== undefined || status !== "incomplete") return faults[0]?.fault.kind ?? status;
+  const isOfSample = gaps.some(({ code, reason }) => code === "random sample" && reason === last?.reason);
+  return isOfSample ? "true of the sample" : last?.status;
 }
 
 export function row(name: string, verdict: string, config: string, body: string, states?: number): VerdictCase {

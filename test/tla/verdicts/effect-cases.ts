@@ -76,13 +76,13 @@ Live == <>(x = 2)`,
     3,
   ),
   ofDraws("the second of two random actions is fair", "fails", "SF_x(B)", "<>(x = 5000)"),
-  ofDraws("a fair random action is taken", "holds", "SF_x(B)", "[]<>(x > 2000)"),
+  ofDraws("a fair random action is taken", "true of the sample", "SF_x(B)", "[]<>(x > 2000)"),
   ofDraws("the other random action need not be", "fails", "SF_x(B)", r`<>(x \in 1..1000)`),
-  ofDraws("a fair random action has a further guard", "holds", r`SF_x(x < 1 /\ B)`, "[]<>(x > 2000)"),
+  ofDraws("a fair random action has a further guard", "true of the sample", r`SF_x(x < 1 /\ B)`, "[]<>(x > 2000)"),
   ofDraws("fairness draws values of its own", "undecided", "SF_x(x' = RandomElement(2001..3000))", "<>(x = 5000)"),
   row(
     "each of several random instances is fair",
-    "holds",
+    "true of the sample",
     LIVE,
     r`Draw(k) == x = 0 /\ x' = RandomElement((100 * k)..(100 * k + 99))
 Spec == x = 0 /\ [][(\E k \in 1..3 : Draw(k)) \/ (x # 0 /\ x' = 0)]_x /\ WF_x(x # 0 /\ x' = 0) /\ \A j \in 2..3 : SF_x(Draw(j))
@@ -179,7 +179,7 @@ Half == x' # x => RandomElement(0..1) = 0
 Inv == x[2] < 3`,
   ),
   ofDraws("a random action is never to be taken", "fails", "TRUE", "[][~B]_x"),
-  ofDraws("each step is one of the random actions", "holds", "TRUE", r`[][Back \/ B \/ A]_x`),
+  ofDraws("each step is one of the random actions", "true of the sample", "TRUE", r`[][Back \/ B \/ A]_x`),
   ofDraws("a random action is to stop", "fails", "SF_x(B)", "<>[][~B]_x"),
   row(
     "a step is described although its register has changed",
@@ -217,7 +217,7 @@ Inv == x \notin Faulty`,
   ),
   row(
     "and the drawn LET",
-    "holds",
+    "true of the sample",
     INV,
     r`INSTANCE Randomization
 ${CYCLE}

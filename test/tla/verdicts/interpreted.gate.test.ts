@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
-import { ACCEPTED, INFINITE_VALUES, INSTANCES, MODULES, moduleText, rootText } from "./cases.js";
+import { ACCEPTED, INFINITE_VALUES, INSTANCES, MODULES, moduleText, rootText, verdictOf } from "./cases.js";
 import { EFFECTS } from "./effect-cases.js";
 
 /* verdicts.gate.test.ts has the same cases for the compiled engine. */
@@ -13,7 +13,7 @@ test.each([...INSTANCES, ...EFFECTS, ...INFINITE_VALUES, ...ACCEPTED])("$name: $
   const config = { name: "M.cfg", text: given.config };
   const { model, diagnostics } = compileTla(rootText(given), { name: "M.tla", config, findModule });
   if (model === undefined) return expect(diagnostics.map(({ code }) => code)).toEqual([given.verdict]);
-  const { faults, status, claims, counts } = await check(model, { engine: "reference" });
-  const found = faults[0]?.fault.kind ?? (status === "incomplete" ? claims.at(-1)?.status : status);
-  expect([found, counts.states]).toEqual([given.verdict, given.states ?? counts.states]);
+  const result = await check(model, { engine: "reference" });
+  const { states } = result.counts;
+  expect([verdictOf(result), states]).toEqual([given.verdict, given.states ?? states]);
 });

@@ -30,27 +30,40 @@ describe.each([undefined, "reference"] as const)("a check with the engine %s", (
     [{ next: "\\E s \\in RandomSetOfSubsets(2, 1, 1..3) : x' \\in s \\cup {0}" }, ALL],
     [{ next: "x' = TestRandomSetOfSubsets(2, 1, 1..3)[1]" }, ALL],
     [{ next: `x' = TLCCache(${DRAW}, x)` }, ALL],
-    [{ units: `N == ${DRAW}`, init: "x = N" }, ALL],
-    [{ units: `N == ${DRAW}`, next: "x' = IF x = 5 THEN N ELSE (x + 1) % 10" }, ALL],
-    [{ units: "S == RandomSubset(2, 1..9)", next: "\\E n \\in S : x' = n" }, ALL],
-    [{ units: `CONSTANT N\nD == ${DRAW}`, next: "x' = N", config: "CONSTANT N <- D" }, ALL],
     [{ units: "CONSTANT P(_)", next: "x' = P(1..9)", config: "CONSTANT P <- RandomElement" }, ALL],
     [{ units: "P(s) == 1", next: "x' = P(1..9)", config: "CONSTANT P <- RandomElement" }, ALL],
     [{ units: "With(P(_)) == P(1..9)", next: "x' = With(RandomElement)" }, ALL],
     [{ units: "T == INSTANCE TLC", next: `x' = T!${DRAW}` }, ALL],
+    [{ next: `LET r == ${DRAW} IN x' = r` }, ALL],
+    [{ units: `Pick(s) == RandomElement(s)\nN == Pick(1..9)`, init: "x = N", next: "x' = Pick(1..9)" }, ALL],
+    [{ claim: `x < ${DRAW}` }, ["Claim"]],
+    [{ claim: `${DRAW} < 10` }, ["Claim"]],
+    [{ units: `Post == ${DRAW} > 0`, config: "POSTCONDITION Post" }, []],
+  ])("has no verdict on a sample of %j", async (parts, undecided) => {
+    const result = await check(modelOf(parts), { engine });
+    expect(result).toMatchObject({ status: "incomplete", gaps: [{ code: "random sample" }] });
+    expect(result.claims.filter(({ status }) => status !== "holds").map(({ name }) => name)).toEqual(undecided);
+    expect(result.postconditions ?? []).toEqual([]);
+    expect(formatHeadline(result, plain)).toMatch(/^Incomplete: .*because only one value of `\w+` was tried\.$/);
+  });
+
+  it.each<[Parts, string[]]>([
+    [{ units: `N == ${DRAW}`, init: "x = N" }, ALL],
+    [{ units: `N == ${DRAW}`, next: "x' = IF x = 5 THEN N ELSE (x + 1) % 10" }, ALL],
+    [{ units: "S == RandomSubset(2, 1..9)", next: "\\E n \\in S : x' = n" }, ALL],
+    [{ units: `CONSTANT N\nD == ${DRAW}`, next: "x' = N", config: "CONSTANT N <- D" }, ALL],
     [{ units: `ASSUME TLCSet(1, ${DRAW})`, init: "x = TLCGet(1)" }, ALL],
     [{ units: `Near == x < ${DRAW}`, config: "CONSTRAINT Near" }, ALL],
-    [{ claim: `x < ${DRAW}` }, ["Claim"]],
     [{ units: `N == ${DRAW}`, claim: "x < N" }, ["Claim"]],
     [{ units: `N == ${DRAW}\nLive == <>(x < N)`, config: "PROPERTY Live" }, ["Live"]],
-    [{ units: `Post == ${DRAW} > 0`, config: "POSTCONDITION Post" }, ["Post"]],
-  ])("calls %j a sample", async (parts, claims) => {
+    [{ units: `N == ${DRAW}\nPost == N > 0`, config: "POSTCONDITION Post" }, ["Post"]],
+  ])("holds within the sample of %j", async (parts, claims) => {
     const result = await check(modelOf(parts), { engine });
     expect(toReleasedCheck(result)).toMatchObject({
       status: "holds",
       ownRemarks: [{ code: "random sample", level: "doubt", claims }],
     });
-    expect(formatHeadline(result, plain)).toMatch(/^Holds, but in doubt.*one sample/);
+    expect(formatHeadline(result, plain)).toMatch(/^Holds, but in doubt.*within that sample/);
   });
 
   it.each<Parts>([

@@ -11,7 +11,7 @@ import { Memo } from "../../../src/tla/memo/index.js";
 import { FALSE, TRUE } from "../../../src/tla/values/index.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { comparable } from "../packed/modules.js";
-import { ACCEPTED, INFINITE_VALUES, INSTANCES, MODULES, moduleText, rootText } from "./cases.js";
+import { ACCEPTED, INFINITE_VALUES, INSTANCES, MODULES, moduleText, rootText, verdictOf } from "./cases.js";
 import { EFFECTS } from "./effect-cases.js";
 
 useSmallBatches();
@@ -41,9 +41,12 @@ describe.each([
     const { model, diagnostics } = compile(body, config);
     if (model === undefined) return expect(diagnostics.map(({ code }) => code)).toEqual([verdict]);
     const result = await check(model);
-    const { faults, status, claims, counts, engine } = result;
-    const found = faults[0]?.fault.kind ?? (status === "incomplete" ? claims.at(-1)?.status : status);
-    expect([found, counts.states, engine.isUnmemoised]).toEqual([verdict, states ?? counts.states, undefined]);
+    const { counts, engine } = result;
+    expect([verdictOf(result), counts.states, engine.isUnmemoised]).toEqual([
+      verdict,
+      states ?? counts.states,
+      undefined,
+    ]);
     expect(comparable(await checked(body, config, { engine: "reference" }))).toEqual(comparable(result));
   });
 });
@@ -120,9 +123,9 @@ test("the explanation of a deadlock has one bound for all actions", async () => 
 });
 
 describe("the verdict line", () => {
-  test("says that a property holds vacuously", async () => {
+  test("gives no verdict on a property if no behaviour is fair", async () => {
     const result = await checked(`${COUNTED}\nSpec == Init /\\ [][Next]_x /\\ WF_x(x' = x + 1)`, LIVE);
-    expect(formatHeadline(result, plain)).toContain("Live holds vacuously: no behaviour is fair.");
+    expect(formatHeadline(result, plain)).toContain("Live is undecided, because no behaviour satisfies the fairness.");
   });
 
   test("names the Java classes of all modules", async () => {

@@ -1,12 +1,10 @@
 import type { CheckNote } from "../../../engine/note.js";
 import type { Doubt } from "../../../engine/remarks/doubt.js";
-import type { Expr, Spec } from "../../../tla/core.js";
+import type { Spec } from "../../../tla/core.js";
 import type { TlaModel } from "../../../tla/engine/model.js";
 import { findRandomConstants } from "../../../tla/engine/notes/random-calls.js";
+import { guessOf } from "../../../tla/engine/notes/samples.js";
 import { aroundSearch, bodyOf, reachedBy, reachedFrom, searchedIn } from "../../../tla/evaluate/index.js";
-
-/** The built-in `Gen` is refused, but a copy of the module beside the spec gives it a value. */
-const NONDETERMINISTIC: ReadonlySet<string> = new Set(["Apalache!Guess", "Apalache!Gen", "Option!OptionGuess"]);
 
 /** A module can draw one value at random, or guess one, where a check has to try all. */
 export const samples: Doubt<TlaModel> = {
@@ -28,12 +26,4 @@ function guessedElements(spec: Spec): readonly CheckNote[] {
     notes.set(spec.source.origin(call.span).start, { code: "one element guessed", name, message, span: call.span });
   }
   return [...notes].sort(([one], [other]) => one - other).map(([, note]) => note);
-}
-
-function guessOf(expr: Expr): string | undefined {
-  if (expr.kind !== "call" || expr.target.kind !== "definition") return undefined;
-  const [set] = expr.args;
-  if (set?.kind === "set" && set.items.length < 2) return undefined;
-  const name = expr.target.name.split("!").at(-1);
-  return NONDETERMINISTIC.has(`${expr.target.module}!${name}`) ? name : undefined;
 }

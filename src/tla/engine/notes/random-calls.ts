@@ -3,6 +3,7 @@ import { listRemarks, type Remark, remarkOn } from "../../../engine/remark.js";
 import type { CheckResult } from "../../../engine/result.js";
 import type { Expr, Named, Spec } from "../../core.js";
 import { bodyOf, type Evaluator, nativeNameOf, reachedBy, reachedFrom, searchedIn } from "../../evaluate/index.js";
+import { constantOf, isDraw } from "./samples.js";
 
 /**
  * Records which calls have drawn one of several values. Those of the search have a bit after the arms (engine/arms.ts),
@@ -37,8 +38,8 @@ export class RandomCalls {
   }
 
   /** Returns the remarks on the draws of the assumptions, and of a search with these `Counters.arms`. */
-  remarksOnSearch({ status, claims }: CheckResult, arms: ArmSet): Remark[] {
-    if (this.#arms.size + this.offsets.size === 0) return [];
+  remarksOnSearch({ status, claims, gaps = [] }: CheckResult, arms: ArmSet): Remark[] {
+    if (this.#arms.size + this.offsets.size === 0 || gaps.some(({ code }) => code === "random sample")) return [];
     const { assumptions, invariants, properties } = this.#spec;
     const standing = claims
       .filter((claim) => claim.status.startsWith("holds") || (claim.status === "undecided" && status !== "fails"))
@@ -60,16 +61,17 @@ export class RandomCalls {
     );
   }
 
+  /** True if a call has drawn in this machine, or in a search with these `Counters.arms`. */
+  hasDrawn({ span }: Expr, arms?: ArmSet): boolean {
+    const arm = this.#arms.get(span.start);
+    return this.offsets.has(span.start) || (arms !== undefined && arm !== undefined && hasArm(arms, arm));
+  }
+
   /** Returns a remark on the first call that has drawn, if there is one. */
   #remarksOn(roots: readonly Named[], claims: readonly string[], arms?: ArmSet): Remark[] {
-    const hasDrawn = ({ span }: Expr): boolean => {
-      const arm = this.#arms.get(span.start);
-      return this.offsets.has(span.start) || (arms !== undefined && arm !== undefined && hasArm(arms, arm));
-    };
-    const call = this.#evaluator && drawsIn(roots).find(hasDrawn);
+    const call = this.#evaluator && drawsIn(roots).find((each) => this.hasDrawn(each, arms));
     if (call === undefined) return [];
-    const advice = "to check all values, write `\\E x \\in S` in a step, or `\\A` in a claim";
-    const message = `\`${nativeNameOf(call)}\` drew at random, so only one sample was checked; ${advice}`;
+    const message = `\`${nativeNameOf(call)}\` drew at random, so a claim holds only within that sample`;
     return [remarkOn("random sample", { claims: [...new Set(claims)], span: call.span, message })];
   }
 
@@ -88,16 +90,10 @@ function findRandomDefinition(spec: Spec): Remark[] {
   const roots = searchedIn(spec);
   const draws = drawsIn(roots);
   if (draws.length === 0) return [];
-  const targets = reachedBy(roots).flatMap((expr) =>
-    expr.kind === "call" && expr.target.kind !== "parameter" ? [expr.target] : [],
-  );
-  for (const target of new Set(targets)) {
-    const definition = target.kind === "definition" ? target : target.definition;
-    if (definition === undefined || definition.isInLet || definition.parameters.length > 0) continue;
+  for (const definition of new Set(reachedBy(roots).flatMap((call) => constantOf(call) ?? []))) {
     const parts = reachedFrom([definition.body]);
     const draw = draws.find((each) => parts.has(each));
-    if (draw === undefined || [...parts].some(mayChange)) continue;
-    return [remarkOnShared(draw, `\`${definition.name}\` is constant`)];
+    if (draw !== undefined) return [remarkOnShared(draw, `\`${definition.name}\` is constant`)];
   }
   return [];
 }
@@ -144,10 +140,6 @@ function mayRead(read: Key, written: Key): boolean {
   return read === undefined || written === undefined || read === written;
 }
 
-function mayChange(expr: Expr): boolean {
-  return (expr.kind === "call" && expr.target.kind === "variable") || /^TLC[GS]et/.test(nativeNameOf(expr) ?? "");
-}
-
 function drawsIn(roots: readonly Named[]): Expr[] {
-  return reachedBy(roots).filter((expr) => nativeNameOf(expr)?.startsWith("Random"));
+  return reachedBy(roots).filter(isDraw);
 }

@@ -39,5 +39,6 @@ export function changedNumber(path: string, line: number, text: string, integer:
   const shown = text.replace(/^(.{30}).+/, "$1…");
   const message = `line ${line} of \`${path}\` has the number ${shown}, which is read as ${integer}`;
   const hint = "as in TLC, numbers are integers of 32 bits: if the spec needs this one, use another unit or a string";
-  return { code: "W0306", severity: "warning", message, hint, notes: [] };
+  const misreading = { reason: `the number ${shown} of \`${path}\` was read as ${integer}` };
+  return { code: "W0306", severity: "warning", message, hint, notes: [], misreading };
 }

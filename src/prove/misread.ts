@@ -1,0 +1,18 @@
+import { type Gap, gapsOf } from "../engine/remarks/gap.js";
+import { type ClaimProof, type ProofResult, type ProofVerdict, worstOf } from "./result.js";
+
+/** Withholds each proof that is about another spec than the written one, as `grantHolds` does in a check. */
+export function withoutMisread(result: ProofResult, misreadings: readonly Gap[] = []): ProofResult {
+  if (misreadings.length === 0) return result;
+  const withheld = (verdict: ProofVerdict, name?: string): ProofVerdict | undefined => {
+    const [gap] = verdict.status === "proved" ? gapsOf(name, misreadings) : [];
+    return gap && { status: "undecided", reason: `${gap.reason}: see the warning ${gap.code}` };
+  };
+  const claims = result.claims.map((claim): ClaimProof => {
+    const { kind, name, doc, span } = claim;
+    const verdict = withheld(claim, name);
+    return verdict ? { kind, name, doc, span, ...verdict } : claim;
+  });
+  const errors = withheld(result.errors) ?? result.errors;
+  return { ...result, claims, errors, status: worstOf([...claims, errors]).status };
+}

@@ -1,0 +1,93 @@
+import { cached } from "../../../base/cached.js";
+import { closureOf } from "../../../base/closure.js";
+import { locationOf } from "../../../base/module-location.js";
+import type { Gap } from "../../../engine/remarks/gap.js";
+import type { Definition, Expr, Named, Spec } from "../../core.js";
+import { bodyOf, childrenOf, nativeNameOf, reachedFrom } from "../../evaluate/index.js";
+
+/*
+ * A call like `RandomElement(S)` has several values, and a search takes one. In `Init`, a step or a claim, that leaves
+ * the others unchecked. In a constant, as in `Size == RandomElement(1..9)`, it only chooses the instance.
+ */
+
+/** The built-in `Gen` is refused, but a copy of the module beside the spec gives it a value. */
+const GUESSES: ReadonlySet<string> = new Set(["Apalache!Guess", "Apalache!Gen", "Option!OptionGuess"]);
+
+const REPAIR = "write `\\E x \\in S` in `Init` or a step, or `\\A x \\in S` in a claim.";
+
+/** Returns the name of the operator, if it has many values in Apalache, and one here. */
+export function guessOf(expr: Expr): string | undefined {
+  if (expr.kind !== "call" || expr.target.kind !== "definition") return undefined;
+  const [set] = expr.args;
+  if (set?.kind === "set" && set.items.length < 2) return undefined;
+  const name = expr.target.name.split("!").at(-1);
+  return GUESSES.has(`${expr.target.module}!${name}`) ? name : undefined;
+}
+
+export function isDraw(expr: Expr): boolean {
+  return nativeNameOf(expr)?.startsWith("Random") === true;
+}
+
+const changing = new WeakMap<Definition, boolean>();
+
+/** Returns the definition that a call names, if it has one value for the whole check. */
+export function constantOf(call: Expr): Definition | undefined {
+  if (call.kind !== "call" || call.target.kind === "parameter") return undefined;
+  const definition = call.target.kind === "definition" ? call.target : call.target.definition;
+  if (definition === undefined || definition.isInLet || definition.parameters.length > 0) return undefined;
+  return cached(changing, definition, () => [...reachedFrom([definition.body])].some(mayChange))
+    ? undefined
+    : definition;
+}
+
+function mayChange(expr: Expr): boolean {
+  return (expr.kind === "call" && expr.target.kind === "variable") || /^TLC[GS]et/.test(nativeNameOf(expr) ?? "");
+}
+
+/** The calls outside constants that take one of several values, and the claims that depend on them. */
+export interface Sampling {
+  readonly calls: readonly Expr[];
+  /** Undefined for all. */
+  readonly claims: readonly string[] | undefined;
+  /** True if the calls are evaluated only after the verdicts on the search. */
+  readonly isLate: boolean;
+}
+
+/** A constraint is a bound, even if it draws. */
+export function listSamplings({ specification, init, next, invariants, properties, postconditions }: Spec): Sampling[] {
+  const all = [
+    { calls: samplesIn([specification, init, next]), claims: undefined, isLate: false },
+    ...[...invariants, ...properties, ...postconditions].map((claim) => ({
+      calls: samplesIn([claim]),
+      claims: [claim.name],
+      isLate: postconditions.includes(claim),
+    })),
+  ];
+  return all.filter(({ calls }) => calls.length > 0);
+}
+
+/** An entry of the configuration is no constant itself, even if it reads no variable. */
+function samplesIn(entries: readonly (Named | undefined)[]): readonly Expr[] {
+  const roots = entries.flatMap((each) => (each ? (bodyOf(each.expr) ?? each.expr) : []));
+  const isSample = (expr: Expr): boolean => isDraw(expr) || guessOf(expr) !== undefined;
+  if (![...reachedFrom(roots)].some(isSample)) return [];
+  const partsOf = (expr: Expr): readonly Expr[] => {
+    const body = constantOf(expr) ? undefined : bodyOf(expr);
+    return body === undefined ? childrenOf(expr) : [...childrenOf(expr), body];
+  };
+  return [...closureOf(roots, partsOf)].filter(isSample);
+}
+
+/** @param hasDrawn true for a random call that has had several values to choose from */
+export function gapOfSampling(
+  { calls, claims, isLate }: Sampling,
+  { source }: Spec,
+  hasDrawn: (call: Expr) => boolean,
+): Gap | undefined {
+  const call = calls.find((each) => isLate || !isDraw(each) || hasDrawn(each));
+  if (call === undefined) return undefined;
+  const reason = `only one value of \`${guessOf(call) ?? nativeNameOf(call)}\` was tried`;
+  const { module, beginLine } = locationOf(source, call.span);
+  const repair = `To check all values, replace the call in line ${beginLine} of ${module}: ${REPAIR}`;
+  return { code: "random sample", reason, repair, ...(claims && { claims }) };
+}

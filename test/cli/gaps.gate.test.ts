@@ -1,0 +1,51 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { everystep, needs } from "../support/command.js";
+import { temporaryFolder } from "../support/files.js";
+
+needs("command");
+
+function folderWith(files: Record<string, string>): string {
+  const folder = temporaryFolder();
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  return folder;
+}
+
+const CLOCK = `spec Clock
+var clock: 0..3 = 2
+action Back { when clock > 0  clock -= 1 }
+done when clock == 0
+step invariant Forward: let c = clock: c' >= c
+model m { holds Forward }`;
+
+it("a prime without effect passes no command, and its repair shows the bug", () => {
+  const cwd = folderWith({ "clock.steps": CLOCK, "mended.steps": CLOCK.replace("c' >=", "clock' >=") });
+  const checked = everystep(["check", "clock.steps", "--out", "clock.run"], { cwd });
+  expect([checked.status, checked.stdout]).toEqual([3, expect.stringMatching(/^Next: .*write `clock` in place of/m)]);
+  expect(everystep(["trace", "clock.run"], { cwd }).stdout).toContain("Forward is undecided, because");
+  expect(everystep(["prove", "clock.steps"], { cwd }).status).toBe(3);
+  expect(everystep(["test", "clock.steps"], { cwd }).status).toBe(1);
+  expect(everystep(["check", "mended.steps"], { cwd }).status).toBe(1);
+});
+
+it("a misspelt variable of `--env` has no verdict, and an unrelated one is harmless", () => {
+  const module = `---- MODULE Data ----
+EXTENDS IOUtils
+ASSUME "DATA_MODE" \\in DOMAIN IOEnv => IOEnv.DATA_MODE = "safe"
+====`;
+  const cwd = folderWith({ "Data.tla": module, "Data.cfg": "" });
+  const statusWith = (entry: string) => everystep(["check", "Data.tla", "--env", entry], { cwd }).status;
+  expect(["DATA_MOOD=fast", "COLOUR=red", "DATA_MODE=safe"].map(statusWith)).toEqual([3, 0, 0]);
+});
+
+it("`tlc` keeps the status of TLC", () => {
+  const module = `---- MODULE Draw ----
+EXTENDS Naturals, TLC
+VARIABLE x
+Init == x = RandomElement(1..9)
+Next == UNCHANGED x
+====`;
+  const cwd = folderWith({ "Draw.tla": module, "Draw.cfg": "INIT Init NEXT Next" });
+  expect(["check", "tlc"].map((command) => everystep([command, "Draw.tla"], { cwd }).status)).toEqual([3, 0]);
+});
