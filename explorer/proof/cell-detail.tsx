@@ -1,3 +1,4 @@
+import { EXCEPT_OVERFLOW } from "../../src/prove/report/verdicts.js";
 import { isArgued, type ProofTable, type TableCell, type TableRow } from "../../src/prove/table/result.js";
 import { joinWords } from "../../src/report/phrases.js";
 import { BreakingStep } from "../induction/breaking-step.jsx";
@@ -136,7 +137,7 @@ function Obligation({
   const { status, reason = "the solver gave no answer" } = row.cells[column] ?? {};
   const given = table.rows.some(isArgued) ? "invariants" : "rows";
   const step = `If all ${given} are true before the step \`${table.columns[column]?.name}\``;
-  const where = table.basis ? " in a value that is read" : "";
+  const where = `${table.basis ? " in a value that is read" : ""}, ${EXCEPT_OVERFLOW}`;
   const [initially, afterStep] =
     row.kind === "errors"
       ? [`The initial states have no error${where}.`, `${step}, it ends without an error${where}.`]

@@ -1,4 +1,5 @@
 import { useEffect, useRef } from "preact/hooks";
+import { EXCEPT_OVERFLOW } from "../../src/prove/report/verdicts.js";
 import { isArgued, type ProofTable, type TableColumn, type TableRow } from "../../src/prove/table/result.js";
 import { Prose } from "../page/widgets/prose.jsx";
 import { titleOf } from "./argument-text.js";
@@ -167,7 +168,7 @@ function RowHead(props: GridProps & { readonly row: TableRow }) {
         <span class="row-text" title={formula}>
           {!line && <b>{titleOf(row)}</b>} {violation && <span class="tag bad">false</span>}
           {row.refutation && <span class="tag bad">wrong</span>}
-          {kind === "found" && <span class="tag">found</span>}{" "}
+          {kind === "found" && <span class="tag">found</span>} {kind === "errors" && !violation && EXCEPT_OVERFLOW}
           {words ? <Prose text={words} /> : isSentence ? formula : kind !== "errors" && <code>{formula}</code>}
         </span>
         {mayEdit(row) && (

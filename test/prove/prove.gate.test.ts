@@ -115,7 +115,8 @@ describe("prove", () => {
 
   it.each([
     ["invariant Y: y >= 0\ninvariant Z: y == 0\nmodel m { holds Y }", {}, /^Proved: .* Not proved: Z\.$/m],
-    ["property P: eventually noise", {}, /^No claim was proved, .* Not proved: P\.$/m],
+    ["property P: eventually noise", {}, /^No claim was proved, .* except overflow\. Not proved: P\.$/m],
+    ["invariant Y: y >= 0", {}, /^ {2}✓ no step ends in an error +proved.*, except overflow$/m],
     ["const N = 3\nassume N == 3\ninvariant Y: y >= 0", { every: "N" }, /^Proved .*only one value: N = 3/m],
   ])("says in the headline what the proof of %j leaves out", async (text, options, headline) => {
     const lines = [...SUM, text];

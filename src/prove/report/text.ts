@@ -27,7 +27,14 @@ import { formatEvidence, type ProofDisplay } from "./counterexamples.js";
 import { explainNoInitialState } from "./initial-states.js";
 import { describeCut, isUnanswered } from "./partial-result.js";
 import { listBasis } from "./scope.js";
-import { describeVerdict, formatScope, hasErrorVerdict, isAboutDeadlock, NO_ERRORS } from "./verdicts.js";
+import {
+  describeVerdict,
+  EXCEPT_OVERFLOW,
+  formatScope,
+  hasErrorVerdict,
+  isAboutDeadlock,
+  NO_ERRORS,
+} from "./verdicts.js";
 
 /** Formats the report of `prove`. As in that of `check`, traces come first and the verdict last. */
 export function formatProof(result: ProofResult, display: ProofDisplay, warnings: readonly Warning[] = []): string {
@@ -151,7 +158,8 @@ function formatClaimLines(result: ProofResult, style: Style): string[] {
   const rows = [...claims, ...(result.openLemmas ?? []), ...errors];
   const width = Math.max(...rows.map(({ name }) => widthOf(sanitize(name))));
   return rows.flatMap((row) => {
-    const but = formatBusyWait(row.name === "no deadlock", remarksOf(result));
+    const isAboutErrors = row === errors[0] && row.status === "proved";
+    const but = isAboutErrors ? `, ${EXCEPT_OVERFLOW}` : formatBusyWait(row.name === "no deadlock", remarksOf(result));
     const [first, ...rest] = wrapWords(describeVerdict(row, result) + but, Math.max(40, REPORT_WIDTH - width - 7));
     const line = `  ${signs[row.status]} ${padToWidth(sanitize(row.name), width)}   ${first}`;
     return [line, ...rest.map((text) => " ".repeat(width + 7) + text)];
@@ -177,7 +185,7 @@ function formatConclusion(result: ProofResult, style: Style): string[] {
       const others = [...(result.notSelected ?? []), ...claims].map(sanitize);
       const rest = others.length === 0 ? "" : ` Not proved: ${joinWords(others)}.`;
       const of = result.basis ? ` of ${sanitize(result.basis.specification)}` : "";
-      const only = result.basis ? `no step${of} fails an assertion` : NO_ERRORS;
+      const only = result.basis ? `no step${of} fails an assertion` : `${NO_ERRORS}, ${EXCEPT_OVERFLOW}`;
       const fair = result.claims.some(({ fairness }) => fairness?.length) ? "fair " : "";
       return result.claims.length === 0
         ? titled("No claim was proved", style.caution, `, only that ${only}${formatScope(result)}.${rest}`)

@@ -15,7 +15,7 @@ export type RowHead = Omit<TableRow, "cells">;
 export const ERRORS_ROW: RowHead = {
   kind: "errors",
   name: "no errors",
-  formula: "no step ends in an error",
+  formula: "no step ends in an error, except overflow",
   span: undefined,
 };
 
