@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
+import { listRemarks } from "../../src/engine/remark.js";
 import { compileTla } from "../../src/languages/tla/index.js";
 
 /* Hints on TLA+ modules. Each module has a bug, which shows once the hint is obeyed. */
@@ -79,4 +80,49 @@ Safe == \A y \in ${set} : x = y`;
   it("gets no replacement for `STRING`", async () => {
     expect(await messageOn("STRING")).toContain("use a finite set here. A bound");
   });
+});
+
+describe("a fair action that omits a variable which its caller assigns", () => {
+  /** The bug: no step leaves the van, unless the parcel is on its second trip. */
+  const courier = (fairness: string, subscript = "<<parcel, trips>>") => String.raw`VARIABLES parcel, trips
+vars == ${subscript}
+Init == parcel = "depot" /\ trips = 0
+Load == parcel = "depot" /\ parcel' = "van"
+Drop == parcel = "van" /\ trips = 2 /\ parcel' = "door" /\ UNCHANGED trips
+Next == (Load /\ trips' = trips + 1) \/ Drop
+Spec == Init /\ [][Next]_<<parcel, trips>> /\ WF_vars(Drop) /\ ${fairness}
+Safe == TRUE
+Leaves == <>(parcel # "depot")
+Arrives == <>(parcel = "door")`;
+  const CONFIG = "SPECIFICATION Spec PROPERTIES Leaves Arrives CHECK_DEADLOCK FALSE";
+  const run = (body: string) => check(present(compile(body, CONFIG).model), { continue: true });
+  const adviceOn = async (body: string) =>
+    listRemarks("finding", await run(body)).flatMap((each) => ("unassigned" in each ? each.message : []));
+
+  it.each(["WF_vars(Load)", "SF_vars(Load)", "([]<>~ENABLED <<Load>>_vars \\/ []<><<Load>>_vars)"])(
+    "gets a subscript, and no `UNCHANGED`: %s",
+    async (fairness) => {
+      expect(await adviceOn(courier(fairness))).toEqual([
+        expect.stringMatching(/; only here, use a subscript without `trips`, such as `parcel`, or conjoin the action/),
+      ]);
+    },
+  );
+
+  it("gets no example if the subscript is more than its variables", async () => {
+    const advice = await adviceOn(courier("WF_vars(Load)", '<<parcel = "door", trips>>'));
+    expect(advice).toEqual([expect.stringContaining("without `trips`, or conjoin")]);
+  });
+
+  it.each(["WF_parcel(Load)", "WF_vars(Load /\\ trips' = trips + 1)"])(
+    "keeps its states and its bug: %s",
+    async (fairness) => {
+      expect(await adviceOn(courier(fairness))).toEqual([]);
+      const { counts, claims } = await run(courier(fairness));
+      expect(counts.states).toBe(2);
+      expect(claims.slice(-2).map(({ name, status }) => `${name} ${status}`)).toEqual([
+        "Leaves holds",
+        "Arrives fails",
+      ]);
+    },
+  );
 });

@@ -2,7 +2,7 @@ import { joinCode } from "../../../base/diagnostic.js";
 import type { Warning } from "../../../base/warning.js";
 import { UNSET } from "../../values/index.js";
 import { traverse } from "../children.js";
-import { type Context, fault, type Runtime, type Step } from "../context.js";
+import { type Context, fault, type Step } from "../context.js";
 import { is, part, type Term, type TermOf } from "../scope.js";
 import { Level } from "../summary.js";
 import { argumentOf, placeOf, primed } from "../unfold.js";
@@ -43,22 +43,41 @@ export function withOmissionWarning(angle: TermOf<"angle">, context: Context, re
   let warning: Warning | undefined;
   return () => {
     if (variables.some(isOmitted)) {
-      warning ??= omissionWarning(angle, variables.filter(isOmitted), run);
+      warning ??= omissionWarning(angle, variables.filter(isOmitted), context);
       run.warn(warning);
     }
     return rest();
   };
 }
 
-function omissionWarning(angle: TermOf<"angle">, omitted: readonly SubscriptVariable[], run: Runtime): Warning {
+/**
+ * The repair leaves the action's definition alone. A caller may assign the variable, and `UNCHANGED` would then remove
+ * that step. A smaller subscript only weakens fairness, so it comes first.
+ */
+function omissionWarning(angle: TermOf<"angle">, omitted: readonly SubscriptVariable[], context: Context): Warning {
   const { span } = argumentOf(part(angle, angle.expr.action)).expr;
-  const action = run.spec.source.slice(span).replace(/\s+/g, " ");
+  const action = context.run.spec.source.slice(span).replace(/\s+/g, " ");
   const variables = omitted.map(({ name }) => name);
-  const kept = variables.length === 1 ? variables[0] : `<<${variables.join(", ")}>>`;
+  const others = namesOfTuple(part(angle, angle.expr.subscript), context).filter((name) => !variables.includes(name));
+  const tuple = others.length === 1 ? others[0] : `<<${others.join(", ")}>>`;
+  const example = others.length > 0 ? `, such as \`${tuple}\`` : "";
   const problem = `\`${action}\` gives ${joinCode(variables.map((name) => `${name}'`))} no value`;
   const effect = "so it counts as enabled even where it only stutters, which can hide a violation";
-  const repair = `add \`/\\ UNCHANGED ${kept}\` where it is missing`;
+  const repair =
+    `only here, use a subscript without ${joinCode(variables)}${example}, ` +
+    `or conjoin the action with what its step does to ${variables.length === 1 ? "that variable" : "these variables"}`;
   return { span, message: `${problem}, ${effect}; ${repair}`, omission: { action, variables } };
+}
+
+/** Returns the variables of a subscript that consists only of variables and tuples, in the root module. Or none. */
+function namesOfTuple(subscript: Term, context: Context): readonly string[] {
+  let isPlain = true;
+  traverse(subscript, context.run, ({ expr, scope }) => {
+    const isName = expr.kind === "call" && expr.args.length === 0;
+    isPlain &&= scope.module === scope.module.root && (isName || expr.kind === "tuple");
+    return isPlain;
+  });
+  return isPlain ? variablesOfSubscript(subscript, context).map(({ name }) => name) : [];
 }
 
 /** Begins with the sentence of TLC. */
