@@ -1,8 +1,7 @@
 import { hasEffects } from "../../check/effects.js";
 import { RUNS_AFTER_CUT } from "../../check/further/budgets.js";
 import { optionsBeside } from "../../check/further/search-beside.js";
-import { type Walked, withSurvey } from "../../check/growth/survey.js";
-import type { InternalOptions } from "../../check/options.js";
+import { hasLongRuns, type Walked, withEarlyGrowth, withSurvey } from "../../check/growth/survey.js";
 import { claimOf } from "../../check/outcome/claim-outcome.js";
 import { listFinders, RANDOM_RUN } from "../../check/outcome/trace.js";
 import { selectClaims } from "../../check/select-claims.js";
@@ -27,6 +26,7 @@ import { MIN_STATES } from "./yielding.js";
 export const RUNS = "random runs";
 
 const MIN_WIDE_STATES = 10_000;
+const MAX_EARLY_DEPTH = 50;
 
 /** The `Walk.work` of the first batch, and the most of a later one. */
 const BATCH = 100_000;
@@ -132,7 +132,9 @@ export class RandomRuns implements Task {
     for (const { walkers } of [this.#mixed, this.#calm]) walkers.clear();
   }
 
-  amend(result: CheckResult): CheckResult {
+  amend(given: CheckResult): CheckResult {
+    const isUntested = !hasLongRuns(this.#survey) && this.#agenda.options.maySeekBugs;
+    const result = isUntested && isCutNearStart(given) ? withEarlyGrowth(given) : given;
     const { walks = this.#walks } = result;
     if (walks === undefined) return result;
     if (result.status !== "fails") return withSurvey({ ...result, walks }, this.#survey);
@@ -146,7 +148,7 @@ export class RandomRuns implements Task {
     if (!options.maySeekBugs || result.cut === undefined || result.exact || hasEffects(model)) return result;
     if (facts.hasFailure && (!options.continue || options.tested)) return result;
     if (!isWorthWalking(result) || options.signal?.aborted)
-      return this.#walks && this.#mixed.batches > 0 ? result : withGrowthSurveyed(result, model, options);
+      return this.#walks && this.#mixed.batches > 0 ? result : this.#withGrowthSurveyed(result);
     options.onProvisional?.(result);
     await options.reclaimMemory?.();
     options.onMemoryLimit?.(options.memory);
@@ -161,14 +163,31 @@ export class RandomRuns implements Task {
       walked = await walkAll(model, walked.result, own, left / all.length);
     }
     this.#walks = walked.result.walks;
-    this.#survey = walked.survey ?? this.#survey;
+    // The clock may have left these walks only short runs.
+    if (hasLongRuns(walked.survey) || !hasLongRuns(this.#survey)) this.#survey = walked.survey ?? this.#survey;
     const hasFailed = walked.result.status === "fails";
     if (hasFailed) this.#agenda.found(walked.result, RANDOM_RUN);
     const known = { ...result, walks: this.#walks };
     // Costly claims can keep every walk from ending.
     const lacksSurvey = !hasFailed && this.#survey === undefined && result.cut.kind === "max-states";
-    const surveyed = lacksSurvey ? await withGrowthSurveyed(known, model, options) : known;
+    const surveyed = lacksSurvey ? await this.#withGrowthSurveyed(known) : known;
     return { ...surveyed, seconds: clock.totalSeconds() };
+  }
+
+  /** After a small or interrupted search, walks check no claim. They only correct its notes on growth. */
+  async #withGrowthSurveyed(result: CheckResult): Promise<CheckResult> {
+    const { model, options } = this.#agenda;
+    // A wide search is too shallow to show a log that grows.
+    const isWide = result.counts.states >= MIN_WIDE_STATES && languageOf(model).unbounded?.(model).length;
+    if (!isWide && !hasRemark(result, "variable grows")) return result;
+    if (result.status === "fails" || result.cut?.kind === "memory") return result;
+    options.onProvisional?.(result);
+    const seconds = result.cut?.kind === "max-states" ? undefined : GRACE_SECONDS;
+    const { engine, onProvisional } = options;
+    const own = { claims: [], engine, seconds, onProvisional, known: result, isSurvey: true };
+    const { survey } = await walk(model, result, own);
+    this.#survey ??= survey;
+    return withSurvey(result, survey);
   }
 }
 
@@ -177,15 +196,8 @@ function isWorthWalking({ status, exact, cut, counts }: CheckResult): boolean {
   return isAtLimit && status === "incomplete" && !exact && counts.states > MIN_STATES;
 }
 
-/** After a small or interrupted search, walks check no claim. They only correct its notes on growth. */
-async function withGrowthSurveyed(result: CheckResult, model: Outline, options: InternalOptions): Promise<CheckResult> {
-  // A wide search is too shallow to show a log that grows.
-  const isWide = result.counts.states >= MIN_WIDE_STATES && languageOf(model).unbounded?.(model).length;
-  if (!isWide && !hasRemark(result, "variable grows")) return result;
-  if (result.status === "fails" || result.cut?.kind === "memory") return result;
-  options.onProvisional?.(result);
-  const seconds = result.cut?.kind === "max-states" ? undefined : GRACE_SECONDS;
-  const { engine, onProvisional } = options;
-  const own = { claims: [], engine, seconds, onProvisional, known: result, isSurvey: true };
-  return withSurvey(result, (await walk(model, result, own)).survey);
+/** True if the clock has ended a search at a depth at which a finite model still grows. */
+function isCutNearStart({ cut, counts }: CheckResult): boolean {
+  const isByClock = cut?.kind === "time" || cut?.kind === "interrupted";
+  return isByClock && counts.states >= MIN_WIDE_STATES && counts.depth < MAX_EARLY_DEPTH;
 }

@@ -8,6 +8,7 @@ import { withoutRemarks } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import type { SearchResult } from "../outcome/search-result.js";
+import { ceilingOf } from "./limits.js";
 import { extentOf, isWithinGuard, listParts, type VariablePart, valuesOfPart } from "./parts.js";
 
 /*
@@ -44,6 +45,8 @@ const MIN_RECORDS: Size = { elements: 3, number: 5, sum: 5, characters: 5 };
 const EVIDENT_RECORDS: Size = { elements: 5, number: 5, sum: 25, characters: 5 };
 const MEASURES = ["elements", "number", "sum", "characters"] as const;
 const UNITS = { members: "elements", elements: "nested values", characters: "characters" };
+/** A random run goes far deeper than the search, so their amounts cannot be compared. */
+const SOURCES = { search: "the breadth-first search", runs: "a random run" };
 /** The elements that are measured in all. */
 const MAX_WORK = 500_000;
 /** Measuring also ends if a value has grown by this factor. It may double with each step. */
@@ -71,7 +74,7 @@ export function growthInSearch<S>(engine: Engine<S>, search: SearchResult<S>): C
       if (isGuarded(part, sizes, measure, engine.model)) return [];
       const members = measure === "elements" ? growingMembers(sizes) : undefined;
       const isEarly = !isGrowing(series, EVIDENT_RECORDS[measure]);
-      return [noteOnGrowth(part, members ?? series, members ? "members" : measure, isEarly)];
+      return [noteOnGrowth(part, members ?? series, members ? "members" : measure, { isEarly, source: "search" })];
     });
     return notes.find(({ isEarly }) => !isEarly) ?? notes.slice(0, 1);
   });
@@ -79,6 +82,8 @@ export function growthInSearch<S>(engine: Engine<S>, search: SearchResult<S>): C
 
 /** A guard on the size of a collection does not bound the values in it. */
 function isGuarded(part: VariablePart, sizes: readonly Measured[], measure: keyof Size, model: Outline): boolean {
+  const isOfNumbers = measure === "number" || measure === "sum";
+  if (isOfNumbers && Math.max(...sizes.map(({ number }) => number)) <= ceilingOf(part, model)) return true;
   const isOfExtent = typeof part.initial === "number" || measure === "elements" || measure === "sum";
   return isOfExtent && isWithinGuard(part, Math.max(...sizes.map(({ extent }) => extent)), model);
 }
@@ -87,12 +92,12 @@ export function noteOnGrowth(
   part: VariablePart,
   series: readonly number[],
   unit: keyof typeof UNITS | "number" | "sum",
-  isEarly = false,
+  { isEarly = false, source = "runs" }: { readonly isEarly?: boolean; readonly source?: keyof typeof SOURCES } = {},
 ): CheckNote {
   const { name, span, label } = part;
   const most = Math.max(...series);
   const amount = unit === "number" ? most : unit === "sum" ? `a sum of ${most}` : `${most} ${UNITS[unit]}`;
-  const growth = `${label} keeps growing, and has reached ${amount}`;
+  const growth = `${label} keeps growing, and has reached ${amount} in ${SOURCES[source]}`;
   const message = isEarly ? `${growth}, as it may in a finite model` : growth;
   const details = {
     gainsElements: unit === "members" || unit === "elements",

@@ -4,6 +4,7 @@ import { type Datum, partsOf } from "../../engine/datum.js";
 import type { Engine } from "../../engine/engine.js";
 import type { CheckNote } from "../../engine/note.js";
 import { noteOnGrowth } from "./growth.js";
+import { ceilingOf } from "./limits.js";
 import { extentOf, isWithinGuard, listParts, type VariablePart, valuesOfPart } from "./parts.js";
 
 /*
@@ -27,7 +28,9 @@ export function notePumps<S>(engine: Engine<S>, runs: readonly Run[]): readonly 
     runs.map((run) => Math.max(...run.flatMap((state) => valuesOfPart(part, state).map(extentOf))));
   const isOpen = (part: VariablePart): boolean => {
     const peaks = peaksOf(part);
-    const isAtCeiling = typeof part.initial === "number" && peaks.length > 1 && new Set(peaks).size === 1;
+    const isAtCeiling =
+      typeof part.initial === "number" &&
+      ((peaks.length > 1 && new Set(peaks).size === 1) || Math.max(...peaks) <= ceilingOf(part, engine.model));
     return part.mayGrow && !isAtCeiling && !isWithinGuard(part, Math.max(...peaks), engine.model);
   };
   const open = parts.filter(isOpen);

@@ -23,6 +23,8 @@ const MAX_SPREAD = 4;
 /** The states of a run that are measured. */
 const SAMPLE_SIZE = 24;
 
+const MIN_LONG_RUNS = 4;
+
 /** The first states of a run, in which a pump is sought. */
 const PUMP_STATES = 200;
 
@@ -37,9 +39,11 @@ const MIN_LEAD = 2;
 
 /**
  * `depth`: the states of the longest run. `mayRepeat`: all runs end, but nothing shows that a step cannot repeat which
- * raises a number without a guard.
+ * raises a number without a guard. `isShort`: it has too few long runs to show that a growth ends.
  */
-type Survey = (RunGrowth & { readonly depth: number }) | { readonly endWithin: number; readonly mayRepeat: boolean };
+type Survey =
+  | (RunGrowth & { readonly depth: number; readonly isShort: boolean })
+  | { readonly endWithin: number; readonly mayRepeat: boolean };
 
 export interface Walked {
   readonly result: CheckResult;
@@ -120,6 +124,9 @@ export function* surveyRuns<S>(
   const rising = new Map(
     [...pumped, ...risen.filter((note) => !isChance(labelOf(note)))].map((note) => [labelOf(note), note]),
   );
+  // With the greatest of all runs, a copy of a number does not exceed it.
+  const reachedBy = (note: CheckNote | undefined): number => note?.details?.reached ?? Infinity;
+  for (const note of risen) if (reachedBy(note) > reachedBy(rising.get(labelOf(note)))) rising.set(labelOf(note), note);
   for (const note of filling)
     if (isInMost(labelOf(note), filling.map(labelOf)) && !rising.has(labelOf(note))) rising.set(labelOf(note), note);
   // Runs say nothing about a variable that only a rare order of steps raises.
@@ -127,7 +134,8 @@ export function* surveyRuns<S>(
   const bounded = [...settled.filter(isUsual), ...steady, ...ended].filter(
     (name) => isRaised(name) && !rising.has(name),
   );
-  return { rising: [...rising.values()], settled: bounded, depth: longest[0]?.draws ?? 0 };
+  const isShort = rounds.length < 2 || runs < MIN_LONG_RUNS;
+  return { rising: [...rising.values()], settled: bounded, depth: longest[0]?.draws ?? 0, isShort };
 }
 
 /** Returns a function that reads the current state of `walker`, or else of `interpreted`. */
@@ -158,6 +166,17 @@ function listSteady(gains: readonly Gain[]): readonly string[] {
   return gains
     .map(({ name }) => name)
     .filter((name) => mostOf(name, "second") <= MAX_STEADY_GAIN * mostOf(name, "first"));
+}
+
+export function hasLongRuns(survey: Survey | undefined): boolean {
+  return survey !== undefined && ("endWithin" in survey || !survey.isShort);
+}
+
+/** Marks the notes on growth as early, for a result that no long runs have corrected. */
+export function withEarlyGrowth(result: CheckResult): CheckResult {
+  const notes = listRemarks("note", result);
+  const marked = notes.map((note) => (note.code === "variable grows" ? { ...note, isEarly: true } : note));
+  return replaceRemarks("note", result, marked);
 }
 
 export function withSurvey(result: CheckResult, survey: Survey | undefined): CheckResult {

@@ -69,7 +69,8 @@ function describeEvents({ events = [], hasCopies }: Bounded): string {
 /** Returns the names of what grows, in backquotes. */
 export function listGrowing(result: CheckResult, withAmount = false): readonly string[] {
   const nameOf = ({ name, part, message }: CheckNote, at: number): string => {
-    const amount = withAmount && at === 0 ? /has reached (?:a size of )?([^,.]+)/.exec(message)?.[1] : undefined;
+    const amount =
+      withAmount && at === 0 ? /has reached (?:a size of )?(.+?)(?: in |[,.]|$)/.exec(message)?.[1] : undefined;
     return sanitize(`\`${part ?? name}\`${amount === undefined ? "" : ` (now ${amount})`}`);
   };
   return abridgeList(listShownNotes(result).filter(isGrowth).map(nameOf), MAX_NAMES.growing - 1, MAX_NAMES.growing);

@@ -1,6 +1,14 @@
 import type { StepTerms, TermKind } from "../../../engine/language.js";
 import type { Expr, Parameter, Spec } from "../../core.js";
-import { bindersOf, bodyOf, childrenOf, isAboutNextState, nativeNameOf, reachedFrom } from "../../expressions.js";
+import {
+  bindersOf,
+  bodyOf,
+  childrenOf,
+  isAboutNextState,
+  nativeNameOf,
+  reachedFrom,
+  variableOf,
+} from "../../expressions.js";
 
 const LIMITS = /^([<>]=?|\.\.)$/;
 const KINDS: Readonly<Record<string, TermKind>> = { "%": "mod", "\\div": "div", "*": "*" };
@@ -9,17 +17,25 @@ const RELATIONS: readonly string[] = ["equal", "unequal", "in", "notIn", "subset
 
 export function stepTermsOf({ specification, next, source }: Spec): StepTerms<Expr> {
   const roots = [specification, next].flatMap((each) => each?.expr ?? []);
-  const binders = [...reachedFrom(roots)].flatMap(bindersOf);
+  const reached = [...reachedFrom(roots)];
+  const binders = reached.flatMap(bindersOf);
   const sets = new Map(binders.flatMap(({ names, set }) => names.map((name) => [name, set] as const)));
   return {
     roots,
-    stores: [],
+    stores: reached.flatMap(storesOf),
     describe: (expr) => describe(expr, sets),
     numberOf: (expr) => {
       if (expr.kind === "integer") return expr.value;
       return expr.kind === "call" && expr.args.length > 0 && isArithmetic(expr) ? source.slice(expr.span) : undefined;
     },
   };
+}
+
+/** Reads `x' = value` and `x' \in value`. */
+function storesOf(expr: Expr): StepTerms<Expr>["stores"] {
+  if (expr.kind !== "binary" || (expr.operator !== "equal" && expr.operator !== "in")) return [];
+  const variable = expr.left.kind === "unary" && isAboutNextState(expr.left) && variableOf(expr.left.operand);
+  return variable ? [{ name: variable.name, value: expr.right }] : [];
 }
 
 /** Any other operator may print, or build a large set. */
