@@ -107,6 +107,13 @@ export class Agenda {
       while (turns.hasBegun && !turns.isOver) await this.time(name, () => turns.take());
   }
 
+  /** Ends the tasks after a complete search, and frees their memory for its temporal claims. */
+  async release(): Promise<void> {
+    await this.close();
+    for (const { task } of this.#entries) task.release?.();
+    if (this.work.finding > 0) this.options.collectGarbage?.();
+  }
+
   /** Lets each task do the work that the report of this search needs. */
   async prepareReport(searched: CheckResult): Promise<void> {
     for (const { name, task } of this.#entries)
@@ -147,6 +154,10 @@ export class Agenda {
         if (!this.#mayTakeTurn(entry, work)) continue;
         isBusy = true;
         await this.time(entry.name, () => entry.turns.take());
+        if (!entry.turns.isOver || entry.role !== "finding" || this.hasSpareMemory) continue;
+        // The first search measures the process, and would count this garbage as in use.
+        entry.task.release?.();
+        this.options.collectGarbage?.();
       }
     }
     // The searches that follow may be stopped. A resumed check then finds what the tasks have logged.

@@ -63,7 +63,7 @@ export async function check(model: Outline, given: InternalOptions = {}): Promis
   const runs = new RandomRuns(agenda);
   const rarity = new RarityTask(agenda);
   const pause = agenda.schedule(listTasks(agenda, attempts, runs, rarity));
-  const ofFirst = withPause(optionsOfFirst(model, options), pause);
+  const ofFirst = withPause({ ...optionsOfFirst(model, options), beforeGraph: () => agenda.release() }, pause);
   const searched = await checkClaims(model, ofFirst).finally(() => agenda.close());
   await agenda.prepareReport(searched);
 

@@ -7,6 +7,8 @@ import type { Find } from "./finds.js";
 export interface Task {
   /** Begins in its first turn. A result ends the first search, and takes the place of its own. */
   run(turn: Turn): Promise<CheckResult | undefined>;
+  /** Drops what it has kept beyond its end, except what a report needs. */
+  release?(): void;
   /** Does the work that a report of this result needs. */
   prepareReport?(result: CheckResult, isRunning: boolean): void;
   /** Adds what the task has covered to the result of a search that is cut off, or still runs. It only reads. */

@@ -17,6 +17,7 @@ import type { Check, InternalOptions, Pause, SearchSize } from "./options.js";
 import { mapEvidence } from "./outcome/carry-remarks.js";
 import { isGranted } from "./outcome/grant-holds.js";
 import { isResumable, listUnrefuted, withUnfinished } from "./outcome/unfinished.js";
+import { onlyFailures } from "./outcome/untraced.js";
 import { type Clock, startClock, withTimeLimit } from "./progress.js";
 import { selectClaims } from "./select-claims.js";
 
@@ -58,7 +59,8 @@ export async function checkClaims(
     const own = monitor(next, options.claims);
     const beside = { options, clock, size, activity: "checking the other claims" };
     const checkLogged: Check = (searched, each) => log.run(checkAsItIs, searched, each);
-    const found = await searchBeside(checkLogged, own?.model ?? next, beside, { ...later, searchName: nameOf(next) });
+    const named = { ...later, searchName: nameOf(next), onDecided: onlyFailures(restating(options, own)) };
+    const found = await searchBeside(checkLogged, own?.model ?? next, beside, named);
     return own ? restate(found, own) : found;
   };
 
@@ -69,7 +71,8 @@ export async function checkClaims(
       (search) =>
         pause({ ...search, result: () => restateKnown(search.result()) }),
   );
-  const first = await log.run(checkFirst, monitored.model, withPause({ ...options, pauses }, preview));
+  const onDecided = restating(options, monitored);
+  const first = await log.run(checkFirst, monitored.model, withPause({ ...options, pauses, onDecided }, preview));
   if (isReplacement(first)) return first;
   const isAtViolation = !first.exact && first.cut === undefined;
   const reason = isAtViolation ? "the search stopped at the first violation" : NOT_ALL_VISITED;
@@ -82,7 +85,10 @@ export async function checkClaims(
   const open = new Set<string>();
   for (const next of isPartial ? others : [plain]) {
     if (options.signal?.aborted && result.cut !== undefined && !log.has(nameOf(next))) continue;
-    options.onProvisional?.(withUnfinished(finished(), LATER_SEARCH, first.cut ? [] : listUnrefuted(result)));
+    const known = withUnfinished(finished(), LATER_SEARCH, first.cut ? [] : listUnrefuted(result));
+    // An error may lie beyond the bound, even if all claims are decided.
+    const status = known.status === "fails" ? "fails" : "incomplete";
+    options.onProvisional?.(isBounded ? { ...known, status, cut: known.cut ?? { kind: "interrupted" } } : known);
     await options.reclaimMemory?.();
     const later = limitsOfLater(next, first, options);
     const found = await checkLater(next, first, later);
@@ -140,6 +146,10 @@ function limitsOfLater(model: Outline, first: SearchSize, options: InternalOptio
   const hasClaims = selectClaims(model, options.claims).length > 0;
   const budget = hasClaims ? { maxStates, maxSteps } : budgetAfter(first, options);
   return { ...budget, maxDepth, continue: options.continue, why };
+}
+
+function restating({ onDecided }: InternalOptions, monitored: Monitored | undefined): InternalOptions["onDecided"] {
+  return onDecided && ((found) => onDecided(found && monitored ? restateFailures(found, monitored) : found));
 }
 
 function restate(result: CheckResult, monitored: Monitored): CheckResult {

@@ -4,6 +4,7 @@ import type { Outline } from "../engine/outline.js";
 import { languageOf } from "../languages.js";
 import { MemoryWatch } from "./memory-watch.js";
 import type { InternalOptions } from "./options.js";
+import { watchFailures } from "./outcome/untraced.js";
 import { type Clock, ProgressReporter, startClock } from "./progress.js";
 import { searchedClaims, selectClaims } from "./select-claims.js";
 import { Slowdowns } from "./slowdowns.js";
@@ -41,6 +42,7 @@ export function prepare<S>(make: EngineFactory<S>, model: Outline, options: Inte
     throw new RangeError("inductive steps are checked only for .steps specs, whose variables have types");
   const claims = searchedClaims(model, selected);
   const engine = make(model, claims);
+  watchFailures(engine, options.onDecided);
   const slowdowns = new Slowdowns((note) => options.onSlowdown?.(note, model));
   engine.reportSlowdowns?.(slowdowns.add);
   const memory = new MemoryWatch(options);

@@ -27,16 +27,26 @@ export function hasEndedAtAnswer(result: CheckResult, tested: ChosenModel): bool
 
 /** True if no further state can change whether a model passes, except by a failure that it does not name. */
 export function isAnswered(result: CheckResult, tested: ChosenModel): boolean {
-  const hasSurprise = result.faults.length > 0 || result.claims.some((claim) => isSurprise(claim, tested));
-  return hasSurprise || (tested.expectations.some(isFailure) && hasAllTraces(result, tested));
+  return hasSurprise(result, tested) || (tested.expectations.some(isFailure) && hasAllTraces(result, tested));
+}
+
+/** True if a model fails, however far the search goes. */
+export function hasSurprise({ faults, claims }: CheckResult, tested: ChosenModel): boolean {
+  return faults.length > 0 || claims.some((claim) => isSurprise(claim, tested));
+}
+
+/** True for a violation or a witness, also if its trace is left out. */
+export function isFound({ kind, status, trace }: ClaimResult): boolean {
+  return trace !== undefined || (status === "fails" && kind !== "reachable");
 }
 
 /** True if a claim has a trace that the model rules out. */
-function isSurprise({ kind, name, trace }: ClaimResult, { expectations }: ChosenModel): boolean {
+function isSurprise(claim: ClaimResult, { expectations }: ChosenModel): boolean {
+  const { kind, name } = claim;
   const isExpected = expectations.some((each) =>
     kind === "deadlock" ? each.kind === kind : each.kind === "fails" && each.claim === name,
   );
-  return trace !== undefined && isExpected === (kind === "reachable");
+  return isFound(claim) && isExpected === (kind === "reachable");
 }
 
 /** A trace of another length is an answer too. But a larger graph may have a shorter lasso. */

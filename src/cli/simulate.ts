@@ -1,4 +1,6 @@
+import { startClock } from "../check/progress.js";
 import { simulate } from "../check/simulation/simulate.js";
+import type { SimulationResult } from "../engine/simulation-result.js";
 import { languageOf } from "../languages.js";
 import { refuseUnknownClaims, type SpecOptions, unsupported } from "../node/compile-file.js";
 import { affordableWorkers, checkResources, type EngineName } from "../node/resource-limits.js";
@@ -14,6 +16,7 @@ import { type ExitStatus, status } from "./exit-status.js";
 import { acceptColumns, type ColumnOptions, printFigure } from "./figures.js";
 import { onSlowdown } from "./progress.js";
 import { Interrupt } from "./supervisor/interrupt.js";
+import { sendFailures } from "./supervisor/supervised-check.js";
 import { send, termination } from "./supervisor/supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 
@@ -33,7 +36,8 @@ export interface SimulateCommand extends SpecOptions, TraceDisplay, ColumnOption
 
 export async function runSimulate(path: string, command: SimulateCommand): Promise<ExitStatus> {
   const ended = termination();
-  if (ended !== undefined) {
+  const untraced = ended?.tested[0] as SimulationResult | undefined;
+  if (ended !== undefined && untraced === undefined) {
     const reason = ended.cut === "memory" ? "ran out of memory" : "was stopped in the middle of an evaluation";
     process.stderr.write(`The simulation ${reason}, so there is no result.\n`);
     return status.incomplete;
@@ -51,12 +55,19 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
   const isUnspecified = command.seed === undefined && command.mix === undefined;
   const calm = command.calm ?? (isUnspecified && languageOf(model).hasChannels?.(model));
   const options = { seed, mix, calm, runs, steps, engine, claims, seconds, signal: interrupt.signal, ...resources };
-  send({ kind: "begun", seconds, isResumed: false });
+  if (untraced === undefined) send({ kind: "begun", seconds, isResumed: false });
+  const clock = startClock({ seconds });
+  const onFailure = (found: SimulationResult): void => {
+    send({ kind: "tested", outcome: found });
+    sendFailures(found, clock.secondsLeft());
+  };
   const isEachShown = format === "text" && runs !== undefined;
   const described = format === "json" ? "all" : isEachShown ? "each" : "report";
-  const result = await simulate(model, { ...options, described, onSlowdown }).catch((error) => {
-    throw unsupported(error, model.source);
-  });
+  const result =
+    untraced ??
+    (await simulate(model, { ...options, described, onSlowdown, onFailure }).catch((error) => {
+      throw unsupported(error, model.source);
+    }));
   // The time limit does not apply to the report.
   send({ kind: "begun", seconds: undefined, isResumed: false });
   interrupt.release();

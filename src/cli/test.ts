@@ -9,9 +9,10 @@ import { asSeenByModel, expectsOnlyProofs, listSkippedCounts, unreducedOptions }
 import { type OtherModel, withoutTakenElsewhere } from "../check/further/taken-elsewhere.js";
 import type { InternalOptions } from "../check/options.js";
 import { isCutByMachine } from "../check/outcome/unfinished.js";
-import { acceptsAnyTrace, compareModel } from "../check/test-answer.js";
+import { acceptsAnyTrace, compareModel, hasSurprise } from "../check/test-answer.js";
 import { MEMORY } from "../engine/memory/buffers.js";
 import type { Outline } from "../engine/outline.js";
+import { hasRemark } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
 import { isStepsModel, languageOf } from "../languages.js";
 import { type FileCompilation, inputsOf, type SpecOptions } from "../node/compile-file.js";
@@ -391,14 +392,16 @@ async function runSearch(
   const more = chosen && unreducedOptions(result, chosen);
   const unreduced = more && (await checkWithRetry(model, { ...options, ...more }, command));
   const last = isCutByMachine(result.cut) ? result : (unreduced ?? result);
-  const end = reasonForEnd(last.cut, signal);
+  // The search without the view may find a violation, also if the model accepts that view.
+  const isViewOpen = languageOf(model).inexactView?.(model) !== undefined && hasRemark(result, "variant unfinished");
+  const end = reasonForEnd(last.cut, signal) ?? (isViewOpen ? "not decided: a further search was cut off" : undefined);
   const compared = chosen ? (config ? compareConfig : compareModel)(result, chosen, unreduced) : { failures: [] };
   const failures = end === undefined ? compared.failures : [end, ...describeUnfinishedTest(result, model, chosen)];
   if (failures.length > 0) failures.push(...formatUnexpectedHistories(result, model));
   const isAtLimit = last.cut?.kind === "memory" && last.cut.limit !== undefined;
   if (isAtLimit) failures.push(`memory was full. ${explainDefaultLimit(last, command) ?? "Use more --memory."}`);
   if (last.cut?.kind === "disk") failures.push("Use --spill for another folder, or more --memory.");
-  const isUndecided = isStopped(signal) && last.cut?.kind !== "time";
+  const isUndecided = isStopped(signal) && last.cut?.kind !== "time" && !(chosen && hasSurprise(result, chosen));
   const shown =
     end === undefined ? await withoutTakenElsewhere(result, others, { signal, symmetry, engine, seconds }) : result;
   const remarks = listTestRemarks(asSeenByModel(shown, chosen), model.source, warnings);

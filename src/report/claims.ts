@@ -178,11 +178,11 @@ function formatReached({ trace }: ClaimResult): string {
   return trace === undefined ? "reached" : `reached ${formatAfterSteps(trace.states.length)}`;
 }
 
-function formatFailure({ kind, trace, within, induction }: ClaimResult): string {
+export function formatFailure({ kind, trace, within, induction, reason }: ClaimResult): string {
   if (trace?.arbitrary)
     return induction?.reachable === false ? "is not inductive, but true in every reachable state" : "is not inductive";
   if (trace !== undefined) return `fails ${formatWhen(trace)}`;
-  if (kind !== "reachable") return "fails";
+  if (kind !== "reachable") return reason === undefined ? "fails" : `fails, but ${sanitize(reason)}`;
   const where = within.length === 0 ? "" : ` within ${joinWords(within.map(sanitize))}`;
   return `fails: no reachable state${where} satisfies it`;
 }

@@ -1,5 +1,6 @@
 import type { Source } from "../base/source.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
+import { formatClaimName, formatFailure } from "./claims.js";
 import { formatNoteLines } from "./findings.js";
 import { groupDigits, joinBlocks, joinWords, pluralize } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
@@ -52,6 +53,7 @@ export function formatSimulation(result: SimulationResult, options: SourceDispla
       heading,
       ...faults.map((fault) => formatFaultLines(fault, options)),
       ...formatClaimBlocks(failing, options),
+      ...violated.flatMap((claim) => (claim.trace ? [] : [[`${formatClaimName(claim)} ${formatFailure(claim)}.`]])),
     ];
     if (blocks.length === 1 && result.sample !== undefined) {
       for (const [at, trace] of (result.earlierSamples ?? []).entries())

@@ -1,6 +1,7 @@
-import { afterEach, expect, it, vi } from "vitest";
+import { afterEach, describe, expect, it, vi } from "vitest";
 import { Agenda } from "../../src/agenda/agenda.js";
 import { check } from "../../src/agenda/check.js";
+import { RandomRuns } from "../../src/agenda/runs/random-runs.js";
 import type { Facts } from "../../src/agenda/task.js";
 import { SHORT, TURN, WEIGHTS } from "../../src/agenda/work.js";
 import { present } from "../../src/base/present.js";
@@ -112,4 +113,42 @@ it("with `continue`, a rung that is cut off hands over its violation", async () 
     invariant Closed: pos < 30`);
   const { result } = await checkCounted(model, { isEndless: true }, { continue: true, ...until(SHORT) });
   expect(result.claims[1]).toMatchObject({ status: "fails", finder: "a run within bounds" });
+});
+
+describe("in a check of liveness", () => {
+  const model = modelOf(`spec Grid
+    var a: 0..499 = 0
+    var b: 0..399 = 0
+    fair action A { a := (a + 1) mod 500 }
+    action B { b := (b + 1) mod 400 }
+    property Returns: always eventually a == 0`);
+
+  it("the searches for bugs end and free their memory before the graph is examined", async () => {
+    const events: string[] = [];
+    const { release } = RandomRuns.prototype;
+    vi.spyOn(RandomRuns.prototype, "release").mockImplementation(function (this: RandomRuns) {
+      events.push("release");
+      release.call(this);
+    });
+    const { result, work } = await checkCounted(
+      model,
+      { seemsEndless: true },
+      {
+        collectGarbage: () => events.push("collect"),
+        onProgress: ({ activity }) => activity === "checking liveness" && events.push("liveness"),
+      },
+    );
+    expect([result.status, work.finding > 0]).toEqual(["holds", true]);
+    expect(events.slice(events.indexOf("release")).slice(0, 3)).toEqual(["release", "collect", "liveness"]);
+  });
+
+  it("no random run takes memory once half of it is used", async () => {
+    const workWith = async (resident: number) => {
+      vi.restoreAllMocks();
+      const { work } = await checkCounted(model, { longAt: 1 }, { memory: 1e12, resident: () => resident });
+      return work.watching + work.finding;
+    };
+    expect(await workWith(4e11)).toBeGreaterThan(0);
+    expect(await workWith(6e11)).toBe(0);
+  });
 });

@@ -61,8 +61,11 @@ test("the violated claims are known before any step is described", async () => {
       describeStep: (state: unknown, branch: number) => events.push("step") && describeStep.call(engine, state, branch),
     });
   };
-  await checkWith(make, model, { continue: true, onDecided: (violated) => events.push(...violated) });
-  expect(events.slice(0, 3)).toEqual(["deadlock", "I", "step"]);
+  await checkWith(make, model, {
+    continue: true,
+    onDecided: (found) => events.push(...(found?.claims ?? []).map(({ name }) => name)),
+  });
+  expect([...new Set(events)]).toEqual(["deadlock", "I", "step"]);
 });
 
 test("the search for a witness has a bound", async () => {

@@ -11,6 +11,7 @@ import type { Levels, Plan } from "../../search/events/levels.js";
 import { Portfolio } from "../../search/events/portfolio.js";
 import type { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
 import type { Find } from "../finds.js";
+import { keepFailures } from "../keep-failures.js";
 import { COSTS, WEIGHTS } from "../work.js";
 import { describeCovered, listSought } from "./describe.js";
 import { type PreparedEvents, prepareEvents } from "./prepare.js";
@@ -33,6 +34,7 @@ export class EventSearch {
   /** The search that has had the last turn. */
   latest: Levels | undefined;
   #running: { readonly prepared: PreparedEvents; readonly portfolio: Portfolio } | undefined;
+  #released: Bounded = {};
   readonly #grace: Grace;
   #hasSymmetry: boolean | undefined;
   /** By name, the `reachable` claims whose first witness was replayed. Undefined if that has an error. */
@@ -84,10 +86,17 @@ export class EventSearch {
 
   /** What the complete searches have shown. */
   get bounded(): Bounded {
-    if (this.#running === undefined) return {};
+    if (this.#running === undefined) return this.#released;
     const { prepared, portfolio } = this.#running;
     const reached = [...this.#witnesses].flatMap(([name, witness]) => (witness ? name : []));
     return describeCovered(prepared, portfolio.covered, reached);
+  }
+
+  /** Drops the states of the searches, which cannot go on after that. */
+  release(): void {
+    this.#released = this.bounded;
+    this.#running = undefined;
+    this.latest = undefined;
   }
 
   /** Adds the witnesses that it has found to the open claims of a result. */
@@ -117,9 +126,8 @@ export class EventSearch {
   }
 
   async #addFailure(walker: InterpretedWalker<unknown>, prepared: PreparedEvents): Promise<void> {
-    const { claims, faults, remarks } = prepared.restate(
-      await finish(describeRun(prepared.engine, walker, this.#grace)),
-    );
+    const described = describeRun(prepared.engine, walker, this.#grace);
+    const { claims, faults, remarks } = await keepFailures(prepared, this.options, () => finish(described));
     const earlier = this.failures;
     this.failures = { claims: [...earlier.claims, ...claims], faults, remarks: [...earlier.remarks, ...remarks] };
     this.isOver = true;

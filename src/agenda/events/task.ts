@@ -44,5 +44,5 @@ export function searchByEvents(agenda: Agenda): Task | undefined {
     if (result.status !== "fails") return { ...witnessed, bounded: { ...result.bounded, ...named, byEvents } };
     return listFinders(result).includes(FINDER) ? { ...witnessed, bounded: named } : witnessed;
   };
-  return { run, amend };
+  return { run, amend, release: () => search?.release() };
 }

@@ -4,6 +4,7 @@ import { checkClaims } from "../../check/check-claims.js";
 import { searchBeside } from "../../check/further/search-beside.js";
 import type { InternalOptions, Pause } from "../../check/options.js";
 import { isGranted, isUnrefutedInside } from "../../check/outcome/grant-holds.js";
+import { onlyFailures } from "../../check/outcome/untraced.js";
 import type { Clock } from "../../check/progress.js";
 import { selectClaims } from "../../check/select-claims.js";
 import type { Cutting, RisingBounds, RungModel, Rungs, Scout, StampVariant } from "../../engine/language.js";
@@ -143,6 +144,7 @@ export class Climb {
       // A checkpoint belongs to the search of the spec itself.
       log: undefined,
       why: options.why,
+      onDecided: this.variant ? undefined : onlyFailures(options.onDecided),
       ...(maxStates < (options.maxStates ?? Infinity) && { maxStates, continue: false }),
       pauses: [takeTurns],
       stepsPerTurn: TURN / weight,

@@ -14,6 +14,7 @@ import { engineFactoryOf, languageOf } from "../../languages.js";
 import type { Ground } from "../../search/rarity/ground.js";
 import { Round } from "../../search/rarity/round.js";
 import type { Find } from "../finds.js";
+import { keepFailures } from "../keep-failures.js";
 import { COSTS, WEIGHTS } from "../work.js";
 
 /*
@@ -102,8 +103,8 @@ export class RaritySearch {
     const engine = engineFactoryOf(model, name)(model, claims);
     const walker = await finish(metered(ground, confirmRun(engine, ground, run)));
     if (!walker) return void this.#giveUpCode();
-    const described = await finish(describeRun(engine, walker, new Grace(signal, seconds), { ground, run }));
-    const find = restate(described);
+    const described = describeRun(engine, walker, new Grace(signal, seconds), { ground, run });
+    const find = await keepFailures({ engine, restate }, this.#options, () => finish(described));
     this.#goOnAfter(find);
     return find;
   }

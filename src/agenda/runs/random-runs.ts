@@ -4,7 +4,8 @@ import { optionsBeside } from "../../check/further/search-beside.js";
 import { hasLongRuns, type Walked, withEarlyGrowth, withSurvey } from "../../check/growth/survey.js";
 import { claimOf } from "../../check/outcome/claim-outcome.js";
 import { listFinders, RANDOM_RUN } from "../../check/outcome/trace.js";
-import { selectClaims } from "../../check/select-claims.js";
+import { onlyFailures } from "../../check/outcome/untraced.js";
+import { graphClaims, selectClaims } from "../../check/select-claims.js";
 import { undecidedResult } from "../../check/undecided-result.js";
 import type { Outline } from "../../engine/outline.js";
 import { hasRemark } from "../../engine/remark.js";
@@ -58,7 +59,8 @@ export class RandomRuns implements Task {
     this.#isOver = !options.maySeekBugs || (!options.hunt && languageOf(model).maySearchAgain?.(model) === false);
     // A hunt reports no growth, so it skips the survey.
     if (options.hunt) this.#mixed.batches = 1;
-    if (languageOf(model).hasChannels?.(model)) this.calmRuns = { run: (turn) => this.#takeBatches(turn, this.#calm) };
+    if (languageOf(model).hasChannels?.(model))
+      this.calmRuns = { run: (turn) => this.#takeBatches(turn, this.#calm), release: () => this.release() };
   }
 
   run(turn: Turn): Promise<undefined> {
@@ -70,13 +72,24 @@ export class RandomRuns implements Task {
     // A limit on states gives the runs their share after the cut.
     if (Number.isFinite(maxStates)) return;
     // After a find, the other searches are more likely to give a shorter trace.
-    while (!this.#isOver && !turn.signal.aborted && (mayContinue || !turn.facts.hasFailure))
+    while (!this.#isOver && this.#hasRoom && !turn.signal.aborted && (mayContinue || !turn.facts.hasFailure))
       await turn.spend(await this.#takeBatch(turn, series));
+  }
+
+  /** Runs need little memory. They give way only to a search that may end, and that cannot simply use the disk. */
+  get #hasRoom(): boolean {
+    const { model, options, facts, hasSpareMemory } = this.#agenda;
+    if (hasSpareMemory || options.hunt || facts.isEndless || facts.seemsEndless) return true;
+    return options.disk !== undefined && graphClaims(model, selectClaims(model, options.claims)).length === 0;
+  }
+
+  release(): void {
+    for (const { walkers } of [this.#mixed, this.#calm]) walkers.clear();
   }
 
   /** Takes the first batch, unless that is done. It corrects the notes on growth. */
   async takeSurvey(turn: Turn): Promise<void> {
-    if (this.#isOver || this.#mixed.batches > 0) return;
+    if (this.#isOver || !this.#hasRoom || this.#mixed.batches > 0) return;
     await turn.spend(await this.#agenda.time(RUNS, () => this.#takeBatch(turn, this.#mixed)));
   }
 
@@ -105,7 +118,8 @@ export class RandomRuns implements Task {
     const batch = { key, work: isFirst ? BATCH : Math.min(BATCH, (2 * TURN) / weight), done: 0 };
     const paused = { ...this.open(turn), walks: this.#walks };
     const inherited = optionsBeside({ options, clock, size: paused, isInPause: true }, { continue: undefined });
-    const own = { ...inherited, claims: this.#claims, batch, isCalm, walkers };
+    const onDecided = onlyFailures(options.onDecided);
+    const own = { ...inherited, claims: this.#claims, batch, isCalm, walkers, onDecided };
     const { result, survey } = await walkAll(model, paused, own, clock.secondsLeft() ?? Infinity).catch(
       (error): Walked => {
         if (!isExhaustion(error)) throw error;
@@ -129,7 +143,7 @@ export class RandomRuns implements Task {
     const names = selectClaims(model, this.#claims).map((claim) => claimOf(claim, model).name);
     this.#claims = names.filter((name) => failed.every((each) => each.name !== name));
     this.#isOver = false;
-    for (const { walkers } of [this.#mixed, this.#calm]) walkers.clear();
+    this.release();
   }
 
   amend(given: CheckResult): CheckResult {

@@ -25,6 +25,7 @@ import { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
 import { Simulation, type SimulationSettings } from "../../search/walk/simulation.js";
 import { walkCode } from "../../search/walk/walk-code.js";
 import { withFailures } from "../finds.js";
+import { keepFailures } from "../keep-failures.js";
 
 /* Takes the random walks of a check. The interpreter replays one that fails. See docs/internals/walks.md. */
 
@@ -142,7 +143,7 @@ export async function walk(given: Outline, result: CheckResult, options: WalkOpt
   const clock = startClock({});
   const isOver = (limit: number): boolean => signal?.aborted === true || clock.elapsed() >= limit;
   const prepared = cached(walkers, given, () => prepareWalkers(given, options));
-  const { partial, restate, model, claims, engine, code, compiled } = prepared;
+  const { partial, model, claims, engine, code, compiled } = prepared;
   const guard = Math.max(MIN_GUARD_SECONDS, RUNS_AFTER_CUT * result.seconds);
   const isGuarded = compiled === undefined && result.language !== "tla";
   const limit = isGuarded ? Math.min(seconds, guard) : seconds;
@@ -185,11 +186,11 @@ export async function walk(given: Outline, result: CheckResult, options: WalkOpt
     if (options.isSurvey) return { result };
     options.onProvisional?.({ ...result, walks: { ...walks, isUnconfirmed: true } });
     // The main thread must not end the replay at the time limit. The shortening observes that itself.
-    options.onDecided?.([]);
+    options.onDecided?.();
     options.onMemoryLimit?.(options.memory);
     const grace = new Grace(signal, seconds - clock.elapsed());
     const described = describeWalks(engine, simulation, replayed, grace, "failures");
-    const found = restate(await finish(described, report("shortening a trace")));
+    const found = await keepFailures(prepared, options, () => finish(described, report("shortening a trace")));
     return { result: { ...withRemarks(withFailures(result, found, given), found.remarks), walks } };
   }
   if (walks.steps === (result.walks?.steps ?? 0)) return { result };

@@ -6,6 +6,7 @@ import { languageOf } from "../../languages.js";
 import { checkClaims } from "../check-claims.js";
 import type { InternalOptions, PausedSearch } from "../options.js";
 import { listUnrefuted, withUnfinished } from "../outcome/unfinished.js";
+import { onlyFailures } from "../outcome/untraced.js";
 import type { Clock } from "../progress.js";
 import { isReplacement, withoutMark } from "./pauses.js";
 import { isCutByCaller, searchBeside } from "./search-beside.js";
@@ -39,6 +40,7 @@ export async function searchWithoutView(
   const found = await searchBeside(checkClaims, unviewed, beside, {
     searchName: "without view",
     why: options.why,
+    onDecided: onlyFailures(options.onDecided),
     maxStates: Math.min(MAX_STATES, options.maxStates ?? MAX_STATES),
     // The look at a partial graph has a limit of time, not of work.
     isTemporalAtEnd: true,

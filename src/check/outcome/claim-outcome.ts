@@ -3,10 +3,12 @@ import type { Engine } from "../../engine/engine.js";
 import type { ClaimOutline, Outline } from "../../engine/outline.js";
 import type { ClaimResult, ClaimStatus } from "../../engine/result.js";
 import type { PathState } from "../../search/path.js";
+import type { Verdicts } from "../../search/verdicts.js";
 import { confirmDeadlock, confirmedPath, confirmInside, confirmTruth, unconfirmed } from "./confirm.js";
 import { coverageOf, type Granted, grantHolds } from "./grant-holds.js";
 import type { SearchResult } from "./search-result.js";
-import { pathOfStep, traceOf } from "./trace.js";
+import { describeDuring, pathOfStep, traceOf } from "./trace.js";
+import { announce, type Untraced } from "./untraced.js";
 
 export type Outcome = (Granted | { readonly status: Exclude<ClaimStatus, Granted["status"]> }) &
   Partial<Pick<ClaimResult, "within" | "reason" | "trace" | "why" | "induction" | "waits">>;
@@ -28,6 +30,7 @@ export function claimResults<S>(
   selected: readonly number[],
   outcomes: ReadonlyMap<number, Outcome>,
 ): readonly ClaimResult[] {
+  announce(engine, violatedInSearch(engine, search));
   const { model } = engine;
   const claims = model.claims.map((claim, index) => {
     if (!selected.includes(index)) return claimResult(claim, { status: "not selected" });
@@ -36,14 +39,31 @@ export function claimResults<S>(
   return [claimResult("deadlock", deadlockOutcome(engine, search)), ...claims];
 }
 
-/** Returns the names of the safety claims that a search has found violated. That needs no trace. */
-export function violatedInSearch<S>(engine: Engine<S>, { verdicts }: SearchResult<S>): readonly string[] {
-  const claims = [
+const UNTRACED = { status: "fails", reason: "the check was stopped before it had described the trace" } as const;
+
+/** Returns the deadlock, the violated invariants and the errors of a search or a walk; undefined if it has none. */
+export function violatedInSearch<S, W>(
+  engine: Engine<S>,
+  { verdicts }: { verdicts: Verdicts<S, W> },
+): Untraced | undefined {
+  const violated = [
     ...engine.invariants.filter((_, index) => verdicts.violations[index] !== undefined),
     ...engine.stepInvariants.filter((_, index) => verdicts.violatingSteps[index] !== undefined),
-  ];
-  const names = claims.map((claim) => claimOf(claim, engine.model).name);
-  return verdicts.deadlock === undefined ? names : ["deadlock", ...names];
+  ].map((claim) => claimResult(claimOf(claim, engine.model), UNTRACED));
+  const claims = verdicts.deadlock === undefined ? violated : [claimResult("deadlock", UNTRACED), ...violated];
+  const faults = verdicts.faults.map(({ fault, during }) => ({
+    fault: { ...fault, hint: UNTRACED.reason },
+    during: describeDuring(engine, during, undefined),
+    step: undefined,
+    trace: { states: [], variables: [] },
+  }));
+  return claims.length + faults.length === 0 ? undefined : { claims, faults };
+}
+
+/** Announces that a temporal claim is violated. */
+export function announceViolation<S>(engine: Engine<S>, claim: number): void {
+  const outline = claimOf(claim, engine.model);
+  if (!outline.isProviso) announce(engine, { claims: [claimResult(outline, UNTRACED)], faults: [] });
 }
 
 function deadlockOutcome<S>(engine: Engine<S>, search: SearchResult<S>): Outcome {

@@ -91,7 +91,7 @@ export function faultIn<S>(
   return { fault, during, step: undefined, trace: isArbitrary ? { ...trace, arbitrary: isArbitrary } : trace };
 }
 
-function describeDuring<S>(
+export function describeDuring<S>(
   { model, invariants, reachables, stepInvariants }: Engine<S>,
   during: During,
   step: TraceStep | undefined,

@@ -8,6 +8,7 @@ import type { InternalOptions, Progress } from "../options.js";
 import { withoutRemarksOn, withoutRemarksOnAllStates } from "../outcome/carry-remarks.js";
 import { isGranted } from "../outcome/grant-holds.js";
 import type { Profile } from "../outcome/profile.js";
+import { onlyFailures } from "../outcome/untraced.js";
 import { startClock, withTimeLimit } from "../progress.js";
 import { selectClaims } from "../select-claims.js";
 import { reduceModel } from "./reduce.js";
@@ -47,7 +48,8 @@ export async function checkPartialOrders(
     const onProfile = options.onProfile && ((profile: Profile) => measured.push(profile));
     const extra = changes.maxStates !== undefined && { activity: "looking for short traces in all orders of steps" };
     const onProgress = (now: Progress) => options.onProgress?.({ ...now, ...extra, seconds: clock.elapsed() });
-    const result = await check({ ...options, seconds, onProfile, onProgress, onDecided: undefined, ...changes });
+    const onDecided = onlyFailures(options.onDecided);
+    const result = await check({ ...options, seconds, onProfile, onProgress, onDecided, ...changes });
     for (const profile of measured) profiles.set(result.counts, profile);
     return result;
   };

@@ -10,8 +10,9 @@ import { locationOf, type Verdicts } from "../../search/verdicts.js";
 import { InterpretedWalker, type WalkState } from "../../search/walk/interpreted-walker.js";
 import { Walk, type WalkSettings } from "../../search/walk/random-walk.js";
 import type { Simulation, WalkSummary } from "../../search/walk/simulation.js";
-import { claimResult, type Outcome } from "../outcome/claim-outcome.js";
+import { claimResult, type Outcome, violatedInSearch } from "../outcome/claim-outcome.js";
 import { faultResult, traceStateOf } from "../outcome/trace.js";
+import { announce } from "../outcome/untraced.js";
 import { shortenWalk } from "./shorten-walk.js";
 import type { CompiledRun } from "./shortening/by-likeness.js";
 import { Grace } from "./shortening/grace.js";
@@ -49,6 +50,7 @@ export function* describeWalks<S>(
   for (const walk of failing) {
     // This replay cannot be left out, but it uses up the grace.
     const whole = present(yield* grace.allow(replay(engine, walk, settings), Infinity));
+    announce(engine, violatedInSearch(engine, whole));
     const short = described === "unshortened" ? whole : yield* shortenWalk(engine, whole, grace);
     const kept = described === "all" ? whole : short;
     const isTraced = described !== "unshortened" || !hasOnlyErrors(whole);
@@ -84,6 +86,7 @@ export function* describeRun<S>(
   grace = new Grace(undefined),
   compiled?: CompiledRun,
 ): TimeSliced<Pick<SimulationResult, "claims" | "faults">> {
+  announce(engine, violatedInSearch(engine, walker));
   const failures = new Failures(engine);
   engine.setReplaying?.(true);
   yield* failures.add(yield* shortenWalk(engine, walker, grace, compiled), 0);

@@ -20,9 +20,10 @@ import { interpreterFor } from "../find-slowdowns.js";
 import { monitor } from "../monitor/monitored.js";
 import { simulateMonitored } from "../monitor/simulate-monitored.js";
 import { claimOf } from "../outcome/claim-outcome.js";
+import { watchFailures } from "../outcome/untraced.js";
 import { selectClaims } from "../select-claims.js";
 import { Slowdowns } from "../slowdowns.js";
-import { type DescribedWalks, describeWalks } from "./describe-walks.js";
+import { type DescribedWalks, describeWalks, type WalkDescriptions } from "./describe-walks.js";
 import { findUnnamedProperties, restateProperties, withAlwaysInvariants } from "./properties.js";
 import { Grace } from "./shortening/grace.js";
 import { type LivenessListener, WalkLiveness } from "./walk-liveness.js";
@@ -71,6 +72,8 @@ interface InternalOptions extends SimulateOptions {
   readonly described?: DescribedWalks;
   /** Called after each time slice, and after the last walk. */
   readonly onProgress?: (progress: SimulationProgress) => void;
+  /** Called before each counterexample is described, with a result that has no trace. */
+  readonly onFailure?: ((untraced: SimulationResult) => void) | undefined;
   /** As for `check`. */
   readonly onSlowdown?: (note: CheckNote, model: Outline) => void;
 }
@@ -107,7 +110,9 @@ export async function simulate(model: Outline, wanted: InternalOptions = {}): Pr
 
 async function simulateClaims(model: Outline, wanted: InternalOptions): Promise<SimulationResult> {
   const run = (walked: Outline, share: number): Promise<SimulationResult> => {
-    const options = withSwitches({ ...wanted, seconds: wanted.seconds && share * wanted.seconds });
+    const onFailure = (found: SimulationResult) =>
+      wanted.onFailure?.({ ...found, ...restateProperties(found, model, walked) });
+    const options = withSwitches({ ...wanted, onFailure, seconds: wanted.seconds && share * wanted.seconds });
     return simulateWith(engineFactoryOf(walked, options.engine), walked, options, (claims, onRefused) =>
       compileWalker(walked, claims, options, onRefused),
     );
@@ -216,7 +221,6 @@ export async function simulateWith<S>(
   const stopped = await runWithinLimits(simulation, liveness, options);
   options.onProgress?.(simulation.progress);
   if (liveness && simulation.failing.length === 0 && stopped !== "interrupted") await finish(liveness.conclude());
-  const described = await finish(describeWalks(engine, simulation, settings, grace, options.described));
   const isChecked = (claim: number) => checked.includes(claim) || liveness?.checked.has(claim);
   const hasFailed = simulation.failing.length > 0 || liveness?.hasFailed;
   const remarks = hasFailed ? [] : listOmissions(model);
@@ -224,7 +228,7 @@ export async function simulateWith<S>(
     name: claimOf(present(engine.reachables[index]), model).name,
     ...counts,
   }));
-  return {
+  const resultWith = (described: WalkDescriptions): SimulationResult => ({
     ...headOf(engine),
     ...(model.pluscal && { pluscal: model.pluscal }),
     seed,
@@ -241,7 +245,9 @@ export async function simulateWith<S>(
     ...described,
     claims: [...described.claims, ...(liveness?.claims ?? [])],
     faults: [...described.faults, ...(liveness?.faults ?? [])],
-  };
+  });
+  watchFailures(engine, (found) => options.onFailure?.(resultWith({ ...found, sample: undefined })));
+  return resultWith(await finish(describeWalks(engine, simulation, settings, grace, options.described)));
 }
 
 async function runWithinLimits<S>(

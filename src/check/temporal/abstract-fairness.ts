@@ -9,6 +9,7 @@ import { starvedGroups } from "../../liveness/starvation.js";
 import type { StateGraph } from "../../liveness/state-graph.js";
 import { VisitedSet } from "../../search/visited-set.js";
 import type { Outcome } from "../outcome/claim-outcome.js";
+import { announceViolation } from "../outcome/claim-outcome.js";
 import { unconfirmed } from "../outcome/confirm.js";
 import { withIdleActors } from "../outcome/idle-actors.js";
 import type { AbstractSteps } from "../outcome/search-result.js";
@@ -49,6 +50,7 @@ export function* checkAbstractFairness<S>(
   for (const { name, formula, reason } of demandsOf(mappedFairness, starved, formulas)) {
     const found = yield* refute(formula, formulas, graph, fairness, mappedFairness);
     if (found === undefined) continue;
+    announceViolation(engine, check.claim);
     const lasso = withReceptions(found, graph, engine.system, semantics);
     const path = lasso.states.map((number) => ({ state: graph.state(number), branch: 0 }));
     const trace = check.withMappedStates(yield* lassoTrace(lasso, engine, fairness, graph), path);

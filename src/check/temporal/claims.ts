@@ -9,7 +9,7 @@ import type { TimeSliced, Work } from "../../engine/time-slices.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { nearestWithout } from "../../liveness/reachability.js";
 import type { PathState } from "../../search/path.js";
-import { claimOf, type Outcome } from "../outcome/claim-outcome.js";
+import { announceViolation, claimOf, type Outcome } from "../outcome/claim-outcome.js";
 import { confirmTruth } from "../outcome/confirm.js";
 import { type Coverage, coverageOf, grantHolds, isGranted } from "../outcome/grant-holds.js";
 import type { GraphWithPredicates, SearchResult } from "../outcome/search-result.js";
@@ -264,6 +264,7 @@ export class TemporalClaims<S> implements Work {
       const advice = adviseOnBounds(this.#engine);
       return { status: "undecided", reason: `${open} outside ${within.join(" and ")}${advice}` };
     }
+    announceViolation(this.#engine, claim);
     const path = (this.#orbits ?? graph).path(found.state);
     const { state } = present(path.at(-1));
     confirmTruth(false, this.#semantics.holdsIn(claim, state), "the violation of an `always possible`");

@@ -75,6 +75,10 @@ export class RefinementCheck<S> {
     return !isFault(first) && !isFault(second) && (first === second || this.#successorsOf(first).has(second));
   }
 
+  isMapped(state: S): boolean {
+    return !isFault(this.#map(state));
+  }
+
   /** Explains a path that is a wrong initial state, or that ends with a wrong step. */
   explain(path: readonly PathState<S>[]): Outcome | FoundError<S> {
     const { name } = this;

@@ -2,7 +2,7 @@ import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
 import type { FaultResult } from "../../engine/result.js";
 import { findStep } from "../../search/orbit-system.js";
-import { claimOf, type Outcome } from "../outcome/claim-outcome.js";
+import { announceViolation, claimOf, type Outcome } from "../outcome/claim-outcome.js";
 import type { SearchResult } from "../outcome/search-result.js";
 import { faultIn } from "../outcome/trace.js";
 import type { MappedInitialStates } from "./mapped-initial-states.js";
@@ -51,6 +51,9 @@ export class RefutedRefinements<S> {
     const path = this.#search.path(from);
     const { state } = present(path.at(-1));
     const step = findStep(this.#engine.system, state, (next) => !check.isStep(state, next));
+    // A mapping that fails may be an error, which is no violation of this claim.
+    if (step !== undefined && check.isMapped(state) && check.isMapped(step.state))
+      announceViolation(this.#engine, check.claim);
     const found = step && check.explain([...path, step]);
     const isReduced = this.#search.symmetry !== undefined;
     if (isReduced && (found === undefined || "fault" in found)) this.inconclusive ??= check.claim;

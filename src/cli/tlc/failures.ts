@@ -1,9 +1,11 @@
 import { error } from "../../base/diagnostic.js";
 import { locationOf } from "../../base/module-location.js";
 import { present } from "../../base/present.js";
+import type { Untraced } from "../../check/outcome/untraced.js";
 import { notationOf } from "../../engine/notation.js";
 import type { CheckResult, ClaimResult, FaultResult, Trace } from "../../engine/result.js";
 import type { TlcTrace } from "../../languages.js";
+import { send } from "../supervisor/supervisor-messages.js";
 import { writeTraceFiles } from "./dumps.js";
 import { describe, type Job } from "./load.js";
 import { codes, formatLocation } from "./messages.js";
@@ -48,9 +50,15 @@ export function failuresOf(job: Job, { claims, faults }: Pick<CheckResult, "clai
   ];
 }
 
+/** Hands the first failure to the main thread, in case the command is terminated while it describes the trace. */
+export function keepUntraced(job: Job, found: Untraced): void {
+  const [outcome] = failuresOf(job, found);
+  if (outcome !== undefined) send({ kind: "tested", outcome });
+}
+
 /** A search of TLC evaluates fairness in each state that it has expanded. Here, that follows the whole search. */
 function omissionBefore(job: Job, first: Failure | undefined): readonly Failure[] {
-  if (first?.trace === undefined || job.flags.simulation !== undefined) return [];
+  if (!first?.trace?.states.length || job.flags.simulation !== undefined) return [];
   const found = job.view.omissionAlong(first.trace, first.trace.states.length - (first.unqueued ?? 1));
   return found === undefined ? [] : [errorFailure(job, found)];
 }
@@ -103,7 +111,8 @@ function errorFailure(job: Job, found: FaultResult): Failure {
   const { fault, during, trace, step } = found;
   const details = describeFault(job, found);
   const [, kind, name] = /^(invariant|step invariant) (.*)/.exec(during) ?? [];
-  const isInitial = step === undefined && kind !== "step invariant" && trace.states.length <= 1;
+  const isTraced = trace.variables.length > 0;
+  const isInitial = isTraced && step === undefined && kind !== "step invariant" && trace.states.length <= 1;
   const failure = (status: number, code: number, text: string, rank: number = RANKS.fault): Failure => {
     return { status, code, text: `${text}\n${details}`, trace, rank, isInitial, unqueued: kind === undefined ? 1 : 2 };
   };

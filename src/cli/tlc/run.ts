@@ -8,6 +8,7 @@ import { useLanguage } from "../../report/values.js";
 import { reportFailure } from "../report-failure.js";
 import { continueAfterReport, termination } from "../supervisor/supervisor-messages.js";
 import { writeOut } from "../terminal.js";
+import type { Failure } from "./failures.js";
 import { FlagError, parseFlags, type TlcFlags } from "./flags.js";
 import { describe, loadJob } from "./load.js";
 import { codes, formatElapsed, formatNow, Messages } from "./messages.js";
@@ -31,6 +32,11 @@ export async function runTlc(args: readonly string[], write: (text: string) => v
     else if (ended.cut === "memory" && ended.hasFallback) {
       continueAfterReport();
       status = await startAgain(flags, out, start);
+    } else if (ended.tested.length > 0) {
+      const failure = ended.tested[0] as Failure;
+      out.error(failure.code, failure.text);
+      out.caution("The search was stopped before it had described the trace.");
+      status = failure.status;
     } else {
       const reason = ended.cut === "memory" ? "ran out of memory" : "was stopped in the middle of an evaluation";
       out.error(codes.general, `The search ${reason}, so there is no verdict.`);

@@ -1,4 +1,5 @@
 import type { Progress } from "../../check/options.js";
+import type { Untraced } from "../../check/outcome/untraced.js";
 import { listRemarks } from "../../engine/remark.js";
 import type { CheckResult, Counts, FaultResult } from "../../engine/result.js";
 import { defaultMemory } from "../../node/free-memory.js";
@@ -10,7 +11,14 @@ import { Interrupt } from "../supervisor/interrupt.js";
 import { checkSupervised } from "../supervisor/supervised-check.js";
 import { send } from "../supervisor/supervisor-messages.js";
 import { printCoverage, writeDump } from "./dumps.js";
-import { type Failure, failuresOf, isOfPostcondition, printFailures, printPostconditions } from "./failures.js";
+import {
+  type Failure,
+  failuresOf,
+  isOfPostcondition,
+  keepUntraced,
+  printFailures,
+  printPostconditions,
+} from "./failures.js";
 import { withinHeapSize } from "./heap-size.js";
 import { Listing } from "./listing.js";
 import type { Job } from "./load.js";
@@ -134,6 +142,7 @@ async function searchOnce(job: Job, seconds: number | undefined, listing?: Listi
       seconds,
       signal: interrupt.signal,
       onProgress,
+      onDecided: (found?: Untraced) => found && keepUntraced(job, found),
       isTemporalAtEnd: isTemporalAtEnd || switches.has("-continue"),
     };
     const result = await withinHeapSize(job, (memory, interpreterMemory) =>

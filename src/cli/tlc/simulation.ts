@@ -1,10 +1,12 @@
+import { startClock } from "../../check/progress.js";
 import { type SimulationProgress, simulate } from "../../check/simulation/simulate.js";
 import { affordableWorkers } from "../../node/resource-limits.js";
 import { NodeThreads } from "../../node/search-threads.js";
 import { onSlowdown } from "../progress.js";
 import { Interrupt } from "../supervisor/interrupt.js";
+import { sendFailures } from "../supervisor/supervised-check.js";
 import { send } from "../supervisor/supervisor-messages.js";
-import { failuresOf, printFailures, printPostconditions } from "./failures.js";
+import { failuresOf, keepUntraced, printFailures, printPostconditions } from "./failures.js";
 import type { Job } from "./load.js";
 import { codes, formatNow, type Messages } from "./messages.js";
 import { conclude, FIRST_PROGRESS_SECONDS, PROGRESS_SECONDS } from "./search.js";
@@ -17,6 +19,7 @@ export async function runSimulation(job: Job): Promise<number> {
   const interrupt = new Interrupt();
   const progress = new ProgressLines(out);
   send({ kind: "begun", seconds: flags.seconds, isResumed: false });
+  const clock = startClock({ seconds: flags.seconds });
   const options: Parameters<typeof simulate>[1] = {
     seed,
     runs: simulation?.runs && simulation.runs * flags.workers,
@@ -27,6 +30,10 @@ export async function runSimulation(job: Job): Promise<number> {
     onWalk: simulation?.file === undefined ? undefined : walkWriter(job, simulation.file),
     described: "failures",
     onProgress: (now) => progress.update(now),
+    onFailure: (found) => {
+      keepUntraced(job, found);
+      sendFailures(found, clock.secondsLeft(), flags.memory);
+    },
     liveness: { onSkipped: (name, reason) => out.caution(`The liveness of ${name} is not checked: ${reason}.`) },
     signal: interrupt.signal,
     workers: affordableWorkers(flags.workers),

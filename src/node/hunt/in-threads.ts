@@ -1,9 +1,11 @@
 import { Worker } from "node:worker_threads";
+import { withNewFailures } from "../../agenda/finds.js";
 import { hunt } from "../../agenda/hunt.js";
 import { MAX_STACK_ROOM } from "../../base/limits.js";
 import { switchVariables } from "../../base/shortcuts.js";
 import type { InternalOptions } from "../../check/options.js";
 import { shortestFailureIn } from "../../check/outcome/trace.js";
+import type { Untraced } from "../../check/outcome/untraced.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import { cloneableInputOf } from "../compile-file.js";
@@ -22,6 +24,7 @@ export async function huntInThreads(model: Outline, options: InternalOptions, sc
   const { claims, engine, maxDepth, memory, signal, workers = 1 } = options;
   const ending = new AbortController();
   const finds: CheckResult[] = [];
+  let untraced: Untraced | undefined;
   let failure: unknown;
   const threads = Array.from({ length: workers - 1 }, (_, index) => {
     const workerData: HuntJob = {
@@ -32,9 +35,14 @@ export async function huntInThreads(model: Outline, options: InternalOptions, sc
     const resourceLimits = { stackSizeMb: (2 * MAX_STACK_ROOM) / 2 ** 20 };
     const settings = { workerData, env: switchVariables(), execArgv: [], resourceLimits };
     return new Worker(script, settings)
-      .on("message", (find: CheckResult) => {
-        finds.push(find);
-        ending.abort();
+      .on("message", (find: CheckResult | Untraced) => {
+        if ("status" in find) {
+          finds.push(find);
+          ending.abort();
+        } else {
+          untraced = find;
+          options.onDecided?.(find);
+        }
       })
       .on("error", (error) => {
         if (isOutOfMemory(error)) return;
@@ -50,6 +58,7 @@ export async function huntInThreads(model: Outline, options: InternalOptions, sc
     if (own.status === "fails") finds.push(own);
     const [shortest] = finds.sort((one, other) => shortestFailureIn(one) - shortestFailureIn(other));
     if (shortest === undefined && failure !== undefined) throw failure;
+    if (shortest === undefined && untraced) return withNewFailures(own, { ...untraced, remarks: [] }, model);
     const { status, claims, faults, remarks, cut } = shortest ?? own;
     return { ...own, status, claims, faults, remarks, cut };
   } finally {

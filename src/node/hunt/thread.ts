@@ -2,11 +2,12 @@ import { parentPort, workerData } from "node:worker_threads";
 import { hunt } from "../../agenda/hunt.js";
 import { present } from "../../base/present.js";
 import { storedReader } from "../../base/sources/read-log.js";
+import type { Untraced } from "../../check/outcome/untraced.js";
 import type { Outline } from "../../engine/outline.js";
 import { compile } from "../../steps/compile.js";
 import type { HuntJob } from "./in-threads.js";
 
-/* The script of each worker of a hunt but the first. It sends its result only if that has a violation. */
+/* The script of each worker of a hunt but the first. It sends its failures before and after their traces. */
 
 async function compileJob({ input, checksDeadlock }: HuntJob): Promise<Outline | undefined> {
   if (!("config" in input))
@@ -17,5 +18,6 @@ async function compileJob({ input, checksDeadlock }: HuntJob): Promise<Outline |
 
 const job: HuntJob = workerData;
 const options = { ...job.options, hunt: true, isFurtherWorker: true, resident: process.memoryUsage.rss };
-const result = await hunt(present(await compileJob(job)), options);
+const onDecided = (found?: Untraced): void => found && parentPort?.postMessage(found);
+const result = await hunt(present(await compileJob(job)), { ...options, onDecided });
 if (result.status === "fails") parentPort?.postMessage(result);

@@ -1,5 +1,6 @@
 import { DIMENSIONS, EVENT_BOUNDS } from "../../base/bounds.js";
 import type { ChosenModel } from "../../base/claims.js";
+import { isFound } from "../../check/test-answer.js";
 import type { Outline } from "../../engine/outline.js";
 import { listRemarks } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
@@ -12,7 +13,7 @@ import { listFaults } from "../runtime-errors.js";
 /** Returns clauses on what the search of a test has found, what it still searches for, and how to give it an end. */
 export function describeUnfinishedTest(result: CheckResult, model: Outline, tested: ChosenModel | undefined): string[] {
   const { claims, faults } = result;
-  const found = [...claims.filter(({ trace }) => trace !== undefined).map(formatTarget), ...listFaults(faults)];
+  const found = [...claims.filter(isFound).map(formatTarget), ...listFaults(faults)];
   const isSought = (kind: string): boolean => kind !== "deadlock" || languageOf(model).mayDeadlock?.(model) !== false;
   const open = claims.filter(({ kind, status }) => status === "undecided" && isSought(kind)).map(formatTarget);
   const counts = tested?.expectations.some((each) => "count" in each) ? ["the counts"] : [];

@@ -256,15 +256,18 @@ describe.each(Object.entries(phases))("during %s", (_, { spec, begun, clock }) =
     child.kill("SIGHUP");
     await pause(200);
     child.kill(signal);
-    expect(await closed).toEqual([3, null]);
-    expect(JSON.parse(stdout())).toMatchObject({ status: "incomplete", cut: { kind: "interrupted" } });
-    expect(everystep(["trace", "a.run"], { cwd }).stdout).toContain("Incomplete: interrupted");
-    if (begun.test("Fails: I. Replaying the trace")) {
-      // A time limit does not end a check whose verdict is known.
+    const hasFailed = begun.test("Fails: I. Replaying the trace");
+    const [code, status, verdict] = hasFailed
+      ? [1, "fails", "Fails: I."]
+      : [3, "incomplete", "Incomplete: interrupted"];
+    expect(await closed).toEqual([code, null]);
+    expect(JSON.parse(stdout())).toMatchObject({ status, cut: { kind: "interrupted" } });
+    expect(everystep(["trace", "a.run"], { cwd }).stdout).toContain(verdict);
+    if (hasFailed) {
       const decided = start(["check", "--resume", "a.saved", "--progress"], cwd, env);
       await shows(textOf(decided.stderr), "Fails: I. Replaying the trace");
       decided.kill("SIGINT");
-      expect(await once(decided, "close")).toEqual([3, null]);
+      expect(await once(decided, "close")).toEqual([1, null]);
       return;
     }
     const resumed = everystep(["check", "--resume", "a.saved", "--time", "1ms"], { cwd });
