@@ -12,10 +12,11 @@ import { traceInProcess } from "./trace-in-process.js";
 export const LATEST = "ce4a41b9";
 
 export const here = join(root, "test/stored");
-export const folders = readdirSync(here, { withFileTypes: true })
-  .flatMap((entry) => (entry.isDirectory() ? entry.name : []))
-  .filter((name) => name !== "cluster" && name !== "crashes");
-export const releases = folders.filter((name) => !["tla", "archive", "later-search", "labelling"].includes(name));
+/** The folders with runs or checkpoints. */
+export const folders = readdirSync(here).filter((name) =>
+  ["runs", "checkpoints"].some((kind) => existsSync(join(here, name, kind))),
+);
+export const releases = folders.filter((name) => /^[0-9a-f]+$/.test(name));
 
 /** The files of a release with this ending, without it. */
 export function stored(folder: string, ending: string): string[] {
