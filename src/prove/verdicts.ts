@@ -101,7 +101,7 @@ export class Verdicts {
     const others = checkedClaims(model).flatMap((claim) =>
       isProvable(claim, model) ? [] : present(model.claims[claim]),
     );
-    const notSelected = open.filter((claim) => !others.includes(claim)).map(({ name }) => name);
+    const leftOut = [...open.filter((claim) => !others.includes(claim)), ...others];
     return {
       spec: model.name,
       file: model.source.name,
@@ -112,8 +112,7 @@ export class Verdicts {
       claims,
       errors,
       ...(openLemmas.length > 0 && { openLemmas }),
-      notProved: [{ kind: "deadlock", name: "deadlock" }, ...others.map(({ kind, name }) => ({ kind, name }))],
-      ...(notSelected.length > 0 && { notSelected }),
+      notProved: [{ kind: "deadlock", name: "deadlock" }, ...leftOut.map(({ kind, name }) => ({ kind, name }))],
       ignoredConstraints: model.constraints.map(({ name }) => name),
       ...boundedChannelsOf(model),
       seconds: (performance.now() - this.#start) / 1000,

@@ -108,8 +108,7 @@ describe("prove", () => {
     const others = ["invariant Y: y >= 0", "invariant False: y < 5", "reachable Far: x > 3"];
     const result = await proofOf([...SUM, "invariant X: x >= 0", ...others], { claims: ["X"], smt: true });
     expect(result).toMatchObject({ status: "proved", lemmas: undefined, claims: [{ name: "X", uses: ["Y"] }] });
-    expect(result.notProved.map(({ name }) => name)).toEqual(["deadlock", "Far"]);
-    expect(result.notSelected).toEqual(["False"]);
+    expect(result.notProved.map(({ name }) => name)).toEqual(["deadlock", "False", "Far"]);
     expect(result.smt?.match(/^; \w+: .*/gm)?.sort()).toEqual(["; X: Add", "; Y: Add"]);
   });
 

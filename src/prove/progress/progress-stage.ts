@@ -53,7 +53,6 @@ export class ProgressStage {
       .map(withOwnUses);
     const errors = withOwnUses(result.errors);
     const isOther = (name: string) => !argued.some((each) => each.name === name);
-    const notSelected = result.notSelected?.filter(isOther);
     return {
       ...result,
       status: worstOf([...claims, errors]).status,
@@ -62,7 +61,6 @@ export class ProgressStage {
       notProved: result.notProved.filter(
         ({ kind, name }) => isOther(name) || (kind === "deadlock" && written.includes(name)),
       ),
-      notSelected: notSelected?.length ? notSelected : undefined,
     };
   }
 

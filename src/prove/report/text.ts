@@ -181,8 +181,7 @@ function formatConclusion(result: ProofResult, style: Style): string[] {
   const names = listNames(result, result.status);
   switch (result.status) {
     case "proved": {
-      const claims = result.notProved.flatMap(({ kind, name }) => (kind === "deadlock" ? [] : name));
-      const others = [...(result.notSelected ?? []), ...claims].map(sanitize);
+      const others = result.notProved.flatMap(({ kind, name }) => (kind === "deadlock" ? [] : sanitize(name)));
       const rest = others.length === 0 ? "" : ` Not proved: ${joinWords(others)}.`;
       const of = result.basis ? ` of ${sanitize(result.basis.specification)}` : "";
       const only = result.basis ? `no step${of} fails an assertion` : `${NO_ERRORS}, ${EXCEPT_OVERFLOW}`;

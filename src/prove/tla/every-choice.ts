@@ -85,15 +85,13 @@ export function merged(known: ProofResult, later: ProofResult, choices: Choices)
   // The lemmas are those of the last attempt with a proof.
   const main = takesProofs && (hasProof(later) || hasSeveral(known.errors)) ? later : known;
   const isOther = ({ name }: { name: string }): boolean => !claims.some((each) => each.name === name);
-  const notSelected = main.notSelected?.filter((name) => isOther({ name }));
   return {
     ...main,
     status: worstOf([...claims, errors]).status,
     claims,
     errors,
     openLemmas: main.openLemmas?.filter(isOther),
-    notProved: known.notProved,
-    notSelected: notSelected?.length ? notSelected : undefined,
+    notProved: main.notProved.filter((each) => each.kind === "deadlock" || isOther(each)),
     cut: later.cut,
     stages: later.stages && [...(known.stages ?? []), ...later.stages],
   };

@@ -271,9 +271,9 @@ function restate(found: ProofResult, { proof, selected, printed, search }: Task)
     conjectures: lemmas && cached(printed, lemmas, () => tlaLemmas(lemmas, model.spec, translation)),
     notProved: [
       { kind: "deadlock", name: "deadlock" },
+      ...invariants.map((name) => ({ kind: "invariant" as const, name })),
       ...properties.map((name) => ({ kind: "property" as const, name })),
     ],
-    notSelected: invariants.length > 0 ? invariants : undefined,
     ignoredConstraints: model.constraints.map(({ name }) => name),
     cut: found.cut,
     seconds: found.seconds,
