@@ -1,6 +1,6 @@
-import { borders, type Row, rows } from "./edges.js";
+import { BORDERS, LAYERS } from "./borders.js";
 
-/* Finds the imports of a file, and checks them against the table. */
+/* Finds the imports of a file, and checks them against the borders. */
 
 /** One import: the file (`src/typed/ir/ir.ts`), and what it names (`./visit.js`, `immutable`). */
 export interface Edge {
@@ -45,60 +45,22 @@ export function chainsTo(targets: RegExp, start: string, imports: (file: string)
 }
 
 /** Why the import is forbidden; undefined if it is not. */
-export function forbidden({ from, to }: Edge, table = rows): string | undefined {
-  const folder = folderOf(from);
-  const row = table[folder];
-  if (row === undefined) return `${from} is in no folder that test/project/edges.ts knows`;
-  const { folders, files = [], packages = [] } = row;
-  const path = to === "everystep" && from.startsWith("explorer/") ? "src/index.ts" : resolved({ from, to });
-  if (path === undefined) {
-    const known = packages.some((each) => to === each || (/[:/]$/.test(each) && to.startsWith(each)));
-    return known ? undefined : `${from} imports ${to}: ${folder} may import of packages [${packages.join(", ")}]`;
-  }
-  const [own = "", other = ""] = [from, path].map((each) => partsOf(each)[0]);
-  if (borders[own]?.includes(other)) return `${from} imports ${to}: ${own} never imports ${other}`;
-  const target = folderOf(path);
-  if (target === folder || folders.includes(target) || files.includes(path)) return undefined;
-  return `${from} imports ${to}, of ${target}: ${folder} may import [${folders.join(", ")}]`;
+export function forbidden({ from, to }: Edge): string | undefined {
+  const path = resolved({ from, to });
+  const [own = "", other = ""] = [from, path ?? to].map((each) => each.replace(/^src\//, ""));
+  const crossed = BORDERS.find((border) => border.from.test(own) && border.to.test(other));
+  if (crossed !== undefined) return `${from} imports ${to}, but ${crossed.reason}`;
+  if (path === undefined) return undefined;
+  const [upper, lower] = [layerOf(own), layerOf(other)];
+  if (upper < 0 || lower < 0) return `${from} imports ${to}, but test/project/borders.ts has no layer for one of them`;
+  return upper < lower ? `${from} imports ${to}, of a higher layer` : undefined;
+}
+
+function layerOf(path: string): number {
+  return LAYERS.findIndex((layer) => layer.includes(path.replace(/[/.].*/, "")));
 }
 
 /** Returns the path that an import names; undefined for a package. */
 function resolved({ from, to }: Edge): string | undefined {
   return to.startsWith(".") ? new URL(to, `file:///${from}`).pathname.slice(1) : undefined;
-}
-
-/** A folder that a chain of imports leads back to, with the chain; undefined if there is none. */
-export function cycle(table: Readonly<Record<string, Row>>): readonly string[] | undefined {
-  const done = new Set<string>();
-  const from = (folder: string, way: readonly string[]): readonly string[] | undefined => {
-    if (way.includes(folder)) return [...way.slice(way.indexOf(folder)), folder];
-    if (done.has(folder)) return undefined;
-    for (const next of table[folder]?.folders ?? []) {
-      const found = from(next, [...way, folder]);
-      if (found !== undefined) return found;
-    }
-    done.add(folder);
-    return undefined;
-  };
-  for (const folder of Object.keys(table)) {
-    const found = from(folder, []);
-    if (found !== undefined) return found;
-  }
-  return undefined;
-}
-
-const owners = new Map(
-  Object.entries(rows).flatMap(([name, { also = [] }]) => [name, ...also].map((path) => [path, name] as const)),
-);
-
-/** Returns the row of a file, or its top folder if it has none. */
-function folderOf(path: string): string {
-  const parts = partsOf(path);
-  const ways = parts.map((_, at) => parts.slice(0, parts.length - at).join("/"));
-  const ownerOf = (way: string) => owners.get(way) ?? owners.get(way.replace(/\/[^/]+/, "/*"));
-  return ways.map(ownerOf).find((owner) => owner !== undefined) ?? parts[0] ?? "";
-}
-
-function partsOf(path: string): readonly string[] {
-  return path.replace(/^src\/|\.[jt]sx?$/g, "").split("/");
 }

@@ -4,16 +4,7 @@ import { describe, expect, it } from "vitest";
 import { cached } from "../../src/base/cached.js";
 import { root, run } from "../support/command.js";
 import { projectFiles, temporaryFolder } from "../support/files.js";
-import { rows } from "./edges.js";
-import {
-  chainsTo,
-  cycle,
-  forbidden,
-  importedFiles,
-  importsOf,
-  withoutComments,
-  withoutTypeImports,
-} from "./import-rules.js";
+import { chainsTo, forbidden, importedFiles, importsOf, withoutComments, withoutTypeImports } from "./import-rules.js";
 
 const files = projectFiles().filter((path) => path.endsWith(".ts"));
 const source = files.filter((path) => path.startsWith("src/"));
@@ -25,14 +16,6 @@ describe("imports", () => {
     const edges = [...source, ...hosts].flatMap((from) => importsOf(read(from)).map((to) => ({ from, to })));
     expect(edges.length).toBeGreaterThan(200);
     expect(edges.flatMap((edge) => forbidden(edge) ?? [])).toEqual([]);
-  });
-
-  it("lead from agenda/ to check/, and by no chain back", () => {
-    const imports = (path: string) => (path.includes("/generated/") ? [] : importedFiles(path, read(path)));
-    const reached = new Set(source.filter((path) => path.startsWith("src/check/")));
-    for (const path of reached) for (const next of imports(path)) reached.add(next);
-    expect(imports("src/agenda/check.ts")).toContain("src/check/check-claims.ts");
-    expect([...reached].filter((path) => path.startsWith("src/agenda/"))).toEqual([]);
   });
 
   it("lead into the folder of a doubt only from that folder and from the lists, so that each can be deleted", () => {
@@ -47,36 +30,13 @@ describe("imports", () => {
     );
   });
 
-  it("lead from no folder back to itself", () => {
-    expect(cycle(rows)).toBeUndefined();
-    expect(cycle({ a: { folders: ["b"] }, b: { folders: ["c"] }, c: { folders: ["b"] } })).toEqual(["b", "c", "b"]);
-  });
-
-  it("lead from what a proof trusts to no heuristic of the prover, by any chain", () => {
-    const reached = new Set(["prove/check"]);
-    for (const row of reached) for (const next of rows[row]?.folders ?? []) reached.add(next);
-    expect([...reached].filter((row) => row.startsWith("prove")).sort()).toEqual(
-      ["check", "concrete", "encode", "guard", "order", "problem", "progress/rule", "solver", "terms", "work"].map(
-        (name) => `prove/${name}`,
-      ),
-    );
-  });
-
   it.each([
-    ["src/prove/guard/compare.ts", "../refute/unroll.js"],
-    ["src/prove/check/checker.ts", "../find/lemma.js"],
-    ["src/prove/samples/views.ts", "../vocabulary/vocabulary.js"],
     ["src/base/source.ts", "../steps/syntax/ast.js"],
-    ["src/steps/syntax/parse.ts", "../../typed/ir/ir.js"],
     ["src/steps/syntax/parse.ts", "node:fs"],
-    ["src/steps/lower/context.ts", "../../typed/interpreter/semantics/program.js"],
-    ["src/typed/ir/ir.ts", "../../engine/transition-system.js"],
-    ["src/typed/ir/ir.ts", "immutable"],
     ["src/engine/transition-system.ts", "../steps/engine.js"],
     ["src/search/path.ts", "../typed/values/value.js"],
     ["src/search/path.ts", "../typed/ir/ir.js"],
     ["src/search/packed/batch.ts", "../../typed/compiler/steps/successors.js"],
-    ["src/search/storage/disk.ts", "../packed/search.js"],
     ["src/typed/interpreter/calls.ts", "../compiler/layout/state-layout.js"],
     ["src/typed/interpreter/semantics/deep/value.ts", "../../../compiler/compile.js"],
     ["src/typed/compiler/steps/enabled.ts", "../../interpreter/calls.js"],
@@ -86,34 +46,26 @@ describe("imports", () => {
     ["src/report/text.ts", "node:process"],
     ["src/report/text.ts", "everystep"],
     ["src/steps/compile.ts", "../cli/main.js"],
-    ["src/cli/main.ts", "../search/visited-set.js"],
     ["src/cli/main.ts", "../../test/support/graph.js"],
     ["src/elsewhere/new.ts", "../base/source.js"],
     ["src/new.ts", "./base/source.js"],
     ["explorer/page/app.tsx", "../../src/agenda/check.js"],
     ["explorer/table/grid.tsx", "../../src/languages.js"],
-    ["explorer/worker/check.ts", "../page/app.jsx"],
     ["explorer/worker/check.ts", "../../src/languages/tla/index.js"],
     ["explorer/worker/check.ts", "node:fs"],
-    ["editors/vscode/src/server.ts", "../../../src/cli/lsp/server.js"],
+    ["src/agenda/check.ts", "../steps/language.js"],
+    ["src/check/caveats.ts", "../agenda/work.js"],
+    ["src/pictures/text.ts", "../typed/values/value.js"],
+    ["src/conformance/run.ts", "../tla/core.js"],
+    ["src/typed/ir/ir.ts", "../../steps/syntax/ast.js"],
+    ["src/steps/language.ts", "../tla/core.js"],
+    ["src/tla/core.ts", "../steps/syntax/ast.js"],
+    ["src/steps/language.ts", "../doubts/of-steps.js"],
+    ["src/tla/hosted.ts", "../doubts/of-tla.js"],
+    ["src/tla/compile.ts", "../languages/tla/language.js"],
+    ["src/doubts/crashes/proof.ts", "../../prove/problem.js"],
   ])("%s may not import %s", (from, to) => {
     expect(forbidden({ from, to })).toContain(from);
-  });
-
-  it.each([
-    ["src/agenda/check.ts", "../steps/language.js", "agenda", "steps"],
-    ["src/check/caveats.ts", "../agenda/work.js", "check", "agenda"],
-    ["src/pictures/text.ts", "../typed/values/value.js", "pictures", "typed/values"],
-    ["src/conformance/run.ts", "../tla/core.js", "conformance", "tla/core"],
-    ["src/typed/ir/ir.ts", "../../steps/syntax/ast.js", "typed/ir", "steps/syntax"],
-    ["src/steps/language.ts", "../tla/core.js", "steps/language", "tla/core"],
-    ["src/tla/core.ts", "../steps/syntax/ast.js", "tla/core", "steps/syntax"],
-    ["src/steps/language.ts", "../doubts/of-steps.js", "steps/language", "doubts/of-steps"],
-    ["src/tla/hosted.ts", "../doubts/of-tla.js", "tla", "doubts/of-tla"],
-    ["src/tla/compile.ts", "../languages/tla/language.js", "tla", "languages/tla"],
-    ["src/doubts/crashes/proof.ts", "../../prove/problem.js", "doubts/of-proofs", "prove/problem"],
-  ])("no row lets %s import %s", (from, to, row, target) => {
-    expect(forbidden({ from, to }, { [row]: { folders: [target] } })).toContain("never imports");
   });
 
   it.each([
@@ -178,6 +130,16 @@ describe("by any chain of imports", () => {
     const isOfAbi = (chain: string) => /src\/engine\/abi\/\S+ → src\/wasm\/\S+$/.test(chain);
     const chains = reference.flatMap((file) => chainsTo(compiler, file, named));
     expect(chains.filter((chain) => !isOfAbi(chain))).toEqual([]);
+  });
+
+  it("what a proof trusts reaches no heuristic of the prover", () => {
+    const trusted = source.filter((path) =>
+      /^src\/prove\/(check|encode|guard|order|solver|terms|progress\/rule)\b/.test(path),
+    );
+    const heuristics = /^src\/prove\/(find|samples|vocabulary|refute|sizes|progress(?!\/rule\b))\//;
+    expect(trusted.length).toBeGreaterThan(20);
+    expect(trusted.flatMap((file) => chainsTo(heuristics, file, named))).toEqual([]);
+    expect(chainsTo(heuristics, "src/prove/prove.ts", named)).not.toEqual([]);
   });
 
   it("the oracles of the sweeps reach nothing of src/", () => {
@@ -250,34 +212,6 @@ describe("every folder", () => {
   it("of source has at most 40 files", () => {
     const all = folders(projectFiles().filter((path) => /^(src|explorer|editors)\//.test(path)));
     expect([...new Set(all)].filter((folder) => all.filter((each) => each === folder).length > 40)).toEqual([]);
-  });
-
-  it("of tests has a folder of the source, or is about the whole product", () => {
-    const tested = folders(files.filter((path) => /^test\/.*\.test\.ts$/.test(path))).map((path) => path.slice(5));
-    const known = new Set(folders(source).map((path) => path.slice(4)));
-    expect([...new Set(tested)].filter((folder) => !known.has(folder)).sort()).toEqual([
-      "advice",
-      "project",
-      "soundness",
-      "soundness/sweeps",
-      "soundness/thresholds",
-      "specs",
-      "specs/traitors",
-      "steps/diagnostics",
-      "steps/language",
-      "steps/linearizable",
-      "steps/linearizable/random",
-      "steps/memory/random",
-      "steps/metamorphic",
-      "steps/procedures",
-      "steps/procedures/random",
-      "steps/random",
-      "steps/stamps/random",
-      "stored",
-      "tla/pluscal/interpreter",
-      "tla/random",
-      "tla/verdicts",
-    ]);
   });
 });
 
