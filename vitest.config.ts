@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 import { builtModules } from "./test/support/modules.js";
@@ -36,8 +35,7 @@ const shared = {
   // This only ends a test that hangs. On a busy machine, some take more than two minutes.
   testTimeout: 360_000,
   hookTimeout: 120_000,
-  // A test may start Vitest itself.
-  env: { ...withoutCertificates, EVERYSTEP_TEST_PLAN: "" },
+  env: withoutCertificates,
 };
 
 const ofSource = {
@@ -91,25 +89,16 @@ const projects = [
   },
 ];
 
-/** Returns the files that `.ci/run full` has seen pass: see .ci/passed.mjs. */
-function listPassed(): string[] {
-  const plan = process.env.EVERYSTEP_TEST_PLAN;
-  const skipped: { file: string }[] = plan ? JSON.parse(readFileSync(plan, "utf8")).skipped : [];
-  return skipped.map(({ file }) => file);
-}
-
 export default defineConfig(({ mode }) => {
   // `npm test` sets this mode, because `--exclude` does not reach a project.
   const later = mode === "quick" ? ["**/*.{gate,slow}.test.ts"] : [];
-  const passed = listPassed();
   return {
     test: {
       maxWorkers: "100%",
-      passWithNoTests: passed.length > 0,
       globalSetup: "test/support/build.ts",
       projects: projects.map((each) => ({
         plugins: [builtModules],
-        test: { ...each, exclude: [...each.exclude, ...later, ...passed] },
+        test: { ...each, exclude: [...each.exclude, ...later] },
       })),
     },
   };

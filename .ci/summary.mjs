@@ -1,14 +1,11 @@
 // Prints the end of .ci/run from the folder with its reports, and sets its status.
 // A stage that fails without a failed test counts as one failure.
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import { TIMES } from "./passed.mjs";
 
-const [folder, scope] = process.argv.slice(2);
-const { skipped } = JSON.parse(readFileSync(join(folder, "plan.json"), "utf8"));
+const [folder] = process.argv.slice(2);
 const failures = [];
-const times = [...skipped];
-let passed = skipped.reduce((sum, each) => sum + each.passed, 0);
+let passed = 0;
 
 console.log("\n== the stages");
 for (const line of readFileSync(join(folder, "stages"), "utf8").trim().split("\n")) {
@@ -20,18 +17,14 @@ for (const line of readFileSync(join(folder, "stages"), "utf8").trim().split("\n
   console.log(`${seconds.padStart(6)} s  ${stage}`);
 }
 
-const rows = times.sort((a, b) => b.seconds - a.seconds).map(({ seconds, file }) => `${seconds.toFixed(1)} ${file}\n`);
-if (scope === "full" && failures.length === 0) writeFileSync(TIMES, rows.join(""));
-if (skipped.length > 0) console.log(`\n${skipped.length} files had passed before, and were not run again.`);
 if (failures.length > 0) console.log(`\n== the failures\n${failures.join("\n")}`);
 console.log(`\n${passed} passed, ${failures.length} failed`);
 process.exitCode = failures.length === 0 ? 0 : 1;
 
-function countFile({ name, status, message, startTime, endTime, assertionResults }) {
+function countFile({ name, status, message, assertionResults }) {
   const file = relative(".", name);
   const failed = assertionResults.filter((test) => test.status === "failed");
   passed += assertionResults.filter((test) => test.status === "passed").length;
-  times.push({ file, seconds: (endTime - startTime) / 1000 });
   for (const test of failed) failures.push(`${file} > ${test.fullName}: ${startOf(test.failureMessages[0])}`);
   if (status === "failed" && failed.length === 0) failures.push(`${file}: ${startOf(message)}`);
 }

@@ -1,7 +1,6 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { digestTests } from "../../.ci/inputs.mjs";
 import { readBugs, textWith } from "../../scripts/planted-bugs.mjs";
 import { root, run } from "../support/command.js";
 import { projectFiles, temporaryFolder } from "../support/files.js";
@@ -20,21 +19,21 @@ it("CI runs each file of tests once, in the stage that its ending names", () => 
   expect(commands.match(/(?<=vitest run ).*/g)?.map(list)).toEqual(expected);
 });
 
-it.each(["proofs", "full more"])("CI refuses the arguments `%s`", (args) => {
-  expect(run("bash", [".ci/run", ...args.split(" ")])).toMatchObject({ status: 2, stderr: "usage: .ci/run [full]\n" });
+it.each(["proofs", "full more", "1/2", "full 0/2", "full 3/2", "full 1/2 2/2"])("CI refuses `%s`", (args) => {
+  const stderr = "usage: .ci/run [full [SHARD/SHARDS]]\n";
+  expect(run("bash", [".ci/run", ...args.split(" ")])).toMatchObject({ status: 2, stderr });
 });
 
 describe("with stubs for npm and npx, CI", () => {
   const fileWith = (status: string, ...tests: string[]) => {
     const assertionResults = tests.map((each) => ({ status: each, fullName: "title", failureMessages: ["reason"] }));
-    return { name: "a.test.ts", status, message: "no import", startTime: 0, endTime: 1, assertionResults };
+    return { name: "a.test.ts", status, message: "no import", assertionResults };
   };
 
   /** Each stage of tests reports this file. A command with the word `failing` ends with status 1. */
   function finish(args: string[], failing: string, file = fileWith("passed", "passed", "skipped")) {
     const cwd = temporaryFolder();
     cpSync(join(root, ".ci"), join(cwd, ".ci"), { recursive: true });
-    run("git", ["init"], { cwd });
     mkdirSync(join(cwd, "site/downloads"), { recursive: true });
     writeFileSync(join(cwd, ".ci/programs.sh"), "install_programs() { true; }");
     const stub = `#!/bin/sh
@@ -58,69 +57,18 @@ describe("with stubs for npm and npx, CI", () => {
     },
   );
 
+  it("gives its shard to each stage of tests, and runs the other stages only in the first shard", () => {
+    expect(finish(["full", "2/3"], "--shard=2/3")).toEqual([1, "3 passed, 3 failed"]);
+    for (const word of ["lint", "types", "site"]) {
+      expect(finish(["full", "1/3"], word)).toEqual([1, "3 passed, 1 failed"]);
+      expect(finish(["full", "2/3"], word)).toEqual([0, "3 passed, 0 failed"]);
+    }
+  });
+
   it("counts each failed test, and a file that did not load", () => {
     expect(finish([], "test", fileWith("failed", "failed", "passed", "failed"))).toEqual([1, "2 passed, 4 failed"]);
     expect(finish([], "test", fileWith("failed"))).toEqual([1, "0 passed, 2 failed"]);
   });
-});
-
-describe("a change makes `.ci/run full` repeat", () => {
-  const FILES: Record<string, string> = {
-    "src/a.ts": 'import "./b.js";',
-    "src/b.ts": "",
-    "src/c.ts": "",
-    "specs/lock.steps": "",
-    "docs/cli.md": "",
-    "test/support/command.ts": 'export const cli = "dist/cli/main.js";',
-    "test/a.test.ts": 'import "../src/a.js";\nimport { root } from "./support/command.js";',
-    "test/command.test.ts": 'import { cli } from "./support/command.js";',
-    "test/manual.test.ts": 'textOf("docs/cli.md");',
-  };
-
-  it.each([
-    ["src/b.ts", ["a", "command"]],
-    ["src/c.ts", ["command"]],
-    ["docs/cli.md", ["manual"]],
-    ["test/a.test.ts", ["a"]],
-    ["specs/lock.steps", ["a", "command", "manual"]],
-  ])("the tests that %s can affect", (changed, tests) => {
-    const digest = (added: string): Map<string, string> =>
-      digestTests(Object.keys(FILES), (path) => FILES[path] + (path === changed ? added : ""));
-    const [before, after] = [digest(""), digest("\n")];
-    const affected = [...after.keys()].filter((test) => after.get(test) !== before.get(test));
-    expect(affected).toEqual(tests.map((name) => `test/${name}.test.ts`));
-  });
-});
-
-it("`.ci/run full` skips only the files that have passed as they are, and the gate skips none", () => {
-  const [cwd, work] = [temporaryFolder(), temporaryFolder()];
-  cpSync(join(root, ".ci"), join(cwd, ".ci"), { recursive: true, filter: (path) => !path.endsWith(".jsonl") });
-  run("git", ["init"], { cwd });
-  mkdirSync(join(cwd, "test"));
-  writeFileSync(join(cwd, ".gitignore"), "node_modules\n*.jsonl\n");
-  const bodies = {
-    good: "",
-    edited: "",
-    bad: "throw new Error()",
-    loose: "void Promise.reject(new Error()); await new Promise((go) => setTimeout(go))",
-  };
-  const write = (name: string, body: string) =>
-    writeFileSync(join(cwd, `test/${name}.test.ts`), `it("runs", async () => { ${body} });`);
-  for (const [name, body] of Object.entries(bodies)) write(name, body);
-  const plan = join(work, "plan.json");
-  const listSkipped = (scope: string): string[] => {
-    run(process.execPath, [".ci/passed.mjs", work, scope], { cwd });
-    return JSON.parse(readFileSync(plan, "utf8"))
-      .skipped.map(({ file }: { file: string }) => file)
-      .sort();
-  };
-  expect(listSkipped("full")).toEqual([]);
-  const vitest = [join(root, "node_modules/vitest/vitest.mjs"), "run", "--globals", "--reporter=./.ci/passed.mjs"];
-  expect(run(process.execPath, vitest, { cwd, env: { EVERYSTEP_TEST_PLAN: plan } }).status).toBe(1);
-  expect(listSkipped("gate")).toEqual([]);
-  expect(listSkipped("full")).toEqual(["test/edited.test.ts", "test/good.test.ts"]);
-  write("edited", "return;");
-  expect(listSkipped("full")).toEqual(["test/good.test.ts"]);
 });
 
 describe("before it installs the project, CI", () => {
