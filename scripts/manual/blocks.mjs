@@ -1,4 +1,4 @@
-// Reads the fenced blocks of a page of the manual. CONTRIBUTING.md describes their kinds.
+// Reads the fenced blocks of a page of the manual. docs/internals/manual.md describes their kinds.
 import { readFileSync } from "node:fs";
 
 const FILE_NAME = /^[\w-]+\.\w+$/;

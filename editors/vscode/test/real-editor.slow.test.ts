@@ -7,7 +7,7 @@ import { writeFiles } from "../../../test/support/imports.js";
 import { RACE, raceConfig } from "../../../test/support/race-module.js";
 import { openVsCode } from "./code-server.js";
 
-/* Drives real VS Code. CONTRIBUTING.md says how to run it. */
+/* Drives real VS Code. test/README.md says how to run it. */
 
 const { CODE_SERVER = "", SCREENSHOTS } = process.env;
 const PETERSON = "peterson-with-a-name-that-is-much-too-long-for-the-header.steps";
