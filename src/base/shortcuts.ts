@@ -17,6 +17,22 @@ export function isSwitchedOff(shortcut: string): boolean {
   return isListed("EVERYSTEP_OFF", shortcut) || isListed("EVERYSTEP_OFF", "all");
 }
 
+/** The searches for bugs, and the two ways to shorten their runs. */
+type Part =
+  | "random-runs"
+  | "calm-runs"
+  | "rarity"
+  | "events"
+  | "ladder"
+  | "scouts"
+  | "shortening-by-causes"
+  | "shortening-by-likeness";
+
+/** A check without one of these can miss a bug. So they are no shortcuts, and `all` does not stand for them. */
+export function isLeftOut(part: Part): boolean {
+  return isListed("EVERYSTEP_OFF", part);
+}
+
 /** True if the shortcut is to be taken also where it does not pay. */
 export function isForced(shortcut: string): boolean {
   return isListed("EVERYSTEP_FORCE", shortcut);

@@ -1,3 +1,4 @@
+import { isLeftOut } from "../../base/shortcuts.js";
 import { isLimited } from "../../check/options.js";
 import { listFinders } from "../../check/outcome/trace.js";
 import type { CheckResult } from "../../engine/result.js";
@@ -17,6 +18,7 @@ const NEWS_GROWTH = 3;
 export function searchByEvents(agenda: Agenda): Task | undefined {
   const { model, options } = agenda;
   if (!options.maySeekBugs || isLimited(options) || !languageOf(model).hasChannels?.(model)) return undefined;
+  if (isLeftOut("events")) return undefined;
   let search: EventSearch | undefined;
 
   const run = async (turn: Turn): Promise<undefined> => {

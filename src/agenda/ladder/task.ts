@@ -1,3 +1,4 @@
+import { isLeftOut } from "../../base/shortcuts.js";
 import { isLimited } from "../../check/options.js";
 import { languageOf } from "../../languages.js";
 import type { Agenda } from "../agenda.js";
@@ -7,7 +8,7 @@ import { Ladder, RUN_IN_BOUNDS } from "./ladder.js";
 /** Climbs the ladder of bounds beside the first search. */
 export function climbLadder(agenda: Agenda): Task | undefined {
   const { model, options, clock } = agenda;
-  if (!options.maySeekBugs || isLimited(options) || !languageOf(model).rungs) return undefined;
+  if (!options.maySeekBugs || isLimited(options) || !languageOf(model).rungs || isLeftOut("ladder")) return undefined;
   const ladder = new Ladder(model, options, clock);
   const run = async (turn: Turn): Promise<undefined> => {
     ladder.beginBeside();

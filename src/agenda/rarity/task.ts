@@ -1,3 +1,4 @@
+import { isLeftOut } from "../../base/shortcuts.js";
 import { hasEffects } from "../../check/effects.js";
 import { withoutLinearizable } from "../../check/monitor/monitored.js";
 import { selectClaims } from "../../check/select-claims.js";
@@ -21,7 +22,7 @@ export class RarityTask implements Task {
   constructor(agenda: Agenda) {
     const { options } = agenda;
     this.#agenda = agenda;
-    this.#isAllowed = options.maySeekBugs === true && options.induct === undefined;
+    this.#isAllowed = options.maySeekBugs === true && options.induct === undefined && !isLeftOut("rarity");
   }
 
   async run(turn: Turn): Promise<undefined> {

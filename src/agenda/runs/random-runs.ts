@@ -1,3 +1,4 @@
+import { isLeftOut } from "../../base/shortcuts.js";
 import { hasEffects } from "../../check/effects.js";
 import { RUNS_AFTER_CUT } from "../../check/further/budgets.js";
 import { optionsBeside } from "../../check/further/search-beside.js";
@@ -35,6 +36,7 @@ const BATCH = 100_000;
 /** The runs of the mix, or the calm ones. */
 interface Series {
   readonly isCalm: boolean;
+  readonly isOff: boolean;
   readonly walkers: Map<Outline, Walkers>;
   batches: number;
 }
@@ -43,8 +45,8 @@ export class RandomRuns implements Task {
   /** The calm runs, if the spec has channels. This task reports their finds and counts with its own. */
   readonly calmRuns: Task | undefined;
   readonly #agenda: Agenda;
-  readonly #mixed: Series = { isCalm: false, walkers: new Map(), batches: 0 };
-  readonly #calm: Series = { isCalm: true, walkers: new Map(), batches: 0 };
+  readonly #mixed: Series = { isCalm: false, isOff: isLeftOut("random-runs"), walkers: new Map(), batches: 0 };
+  readonly #calm: Series = { isCalm: true, isOff: isLeftOut("calm-runs"), walkers: new Map(), batches: 0 };
   /** The counts of all batches, and the survey of the first. */
   #walks: CheckResult["walks"];
   #survey: Walked["survey"];
@@ -70,7 +72,7 @@ export class RandomRuns implements Task {
   async #takeBatches(turn: Turn, series: Series): Promise<undefined> {
     const { maxStates, continue: mayContinue } = this.#agenda.options;
     // A limit on states gives the runs their share after the cut.
-    if (Number.isFinite(maxStates)) return;
+    if (Number.isFinite(maxStates) || series.isOff) return;
     // After a find, the other searches are more likely to give a shorter trace.
     while (!this.#isOver && this.#hasRoom && !turn.signal.aborted && (mayContinue || !turn.facts.hasFailure))
       await turn.spend(await this.#takeBatch(turn, series));
@@ -89,7 +91,7 @@ export class RandomRuns implements Task {
 
   /** Takes the first batch, unless that is done. It corrects the notes on growth. */
   async takeSurvey(turn: Turn): Promise<void> {
-    if (this.#isOver || !this.#hasRoom || this.#mixed.batches > 0) return;
+    if (this.#isOver || !this.#hasRoom || this.#mixed.isOff || this.#mixed.batches > 0) return;
     await turn.spend(await this.#agenda.time(RUNS, () => this.#takeBatch(turn, this.#mixed)));
   }
 
@@ -170,7 +172,7 @@ export class RandomRuns implements Task {
       clock.secondsLeft() ?? Infinity,
       Math.min(GRACE_SECONDS, RUNS_AFTER_CUT * (options.seconds ?? Infinity)),
     );
-    const all = this.calmRuns ? [this.#calm, this.#mixed] : [this.#mixed];
+    const all = (this.calmRuns ? [this.#calm, this.#mixed] : [this.#mixed]).filter(({ isOff }) => !isOff);
     let walked: Walked = { result: { ...result, walks: this.#walks } };
     for (const { isCalm, walkers } of all) {
       const own = { ...options, claims: this.#claims, known: result, isCalm, walkers };

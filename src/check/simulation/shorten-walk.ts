@@ -1,4 +1,5 @@
 import { present } from "../../base/present.js";
+import { isLeftOut } from "../../base/shortcuts.js";
 import { ALL_ACTIONS, type Draw, PLAIN_DRAW } from "../../engine/draws.js";
 import type { Engine } from "../../engine/engine.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
@@ -40,10 +41,14 @@ export function* shortenWalk<S>(
   // Describing the branches of such a state would take most of the budget, and could not be stopped.
   if (found.mostBranches > MAX_BRANCHES_OF_STATE) return found;
   const isTla = languageOf(engine.model).name === "tla";
-  const run = compiled ?? (isTla && found.path.length > MIN_STEPS_BY_LIKENESS ? compileWalk(engine, found) : undefined);
+  // If one way is switched off, the other takes its runs.
+  const isOnlyByLikeness = isLeftOut("shortening-by-causes");
+  const isWorthCompiling = isOnlyByLikeness || (isTla && found.path.length > MIN_STEPS_BY_LIKENESS);
+  const isByLikeness = (compiled !== undefined || isWorthCompiling) && !isLeftOut("shortening-by-likeness");
+  const run = isByLikeness ? (compiled ?? compileWalk(engine, found)) : undefined;
   const alike = run && (yield* shortenByLikeness(engine, found, run, grace));
-  if (alike && isTla) return alike;
   const walker = alike ?? found;
+  if (isOnlyByLikeness || (alike && isTla)) return walker;
   const trials = new Trials(engine, walker);
   yield* grace.allow(trials.run(), GRACE_ENDS.trials);
   if (trials.moves.length >= walker.path.length - 1) return walker;

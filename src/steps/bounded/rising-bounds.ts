@@ -1,6 +1,7 @@
 import { type Axis, type Bounds, boundOf, withBound } from "../../base/bounds.js";
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import { isLeftOut } from "../../base/shortcuts.js";
 import type { RisingBounds, Scout } from "../../engine/language.js";
 
 /*
@@ -89,7 +90,7 @@ export class Rising implements RisingBounds {
     this.#states += states;
     if (states > MIN_STATES) this.#base ??= bounds;
     const isScoutDue = this.#states >= SCOUTS.after && cutting.length > 1 && covered === undefined;
-    this.scout = isScoutDue ? this.#nextScout(cutting) : undefined;
+    this.scout = isScoutDue && !isLeftOut("scouts") ? this.#nextScout(cutting) : undefined;
   }
 
   /** Frees one counter of the first useful rung. The counters take turns, first those that a claim reads. */
