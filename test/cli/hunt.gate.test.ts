@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { beforeEach, describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
+import type { CheckResult } from "../../src/engine/result.js";
 import { cloneableInputOf, compileAnyFile, compileFile } from "../../src/node/compile-file.js";
 import { readSpec } from "../../src/node/files.js";
 import type { HuntJob } from "../../src/node/hunt/in-threads.js";
@@ -140,11 +141,13 @@ it.each([
   needs("library");
   const input = cloneableInputOf(present((await compile()).model));
   const workerData: HuntJob = { input, checksDeadlock: true, options: { seed: 1 } };
-  const [find] = await once(
-    new Worker(join(root, "dist/node/hunt/thread.js"), { workerData, execArgv: [] }),
-    "message",
-  );
-  expect(find.claims[1].trace.states).toHaveLength(states);
+  const worker = new Worker(join(root, "dist/node/hunt/thread.js"), { workerData, execArgv: [] });
+  const messages: CheckResult[] = [];
+  worker.on("message", (message) => messages.push(message));
+  await once(worker, "exit");
+  const [announced, find] = [messages[0], messages.at(-1)];
+  expect(announced?.claims).toMatchObject([{ name: find?.claims[1]?.name, status: "fails", trace: undefined }]);
+  expect(find?.claims[1]?.trace?.states).toHaveLength(states);
 });
 
 it.each([
@@ -159,7 +162,8 @@ it.each([
     const workerData: HuntJob = { input: cloneableInputOf(model), checksDeadlock: !model.isDeadlockAllowed, options };
     const worker = new Worker(join(root, "dist/node/hunt/thread.js"), { workerData, execArgv: [] });
     let finds = 0;
-    worker.on("message", () => finds++);
+    // The worker first announces a find without its trace.
+    worker.on("message", (message) => "status" in message && finds++);
     await once(worker, "exit");
     return finds;
   };
