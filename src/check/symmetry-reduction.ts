@@ -115,8 +115,10 @@ export function reductionOf<S>(
     ...reduction,
     isDecidedByLevel: false,
     retryAfter: ({ verdicts: { faults } }) => {
-      const [broken] = faults.flatMap(({ fault }) => asymmetryOf(fault) ?? []);
-      if (broken !== undefined) return brokenBy(broken);
+      for (const { fault } of faults) {
+        const cause = asymmetryOf(fault);
+        if (cause !== undefined) return fault.kind === "assert" ? brokenBy(cause) : afterError(cause);
+      }
       const found = faults.find(({ during }) => during.kind === "step invariant");
       return found && afterError(excerptOf(found.fault.span, engine.model));
     },
@@ -124,7 +126,11 @@ export function reductionOf<S>(
     verify: (search) => {
       verified.add(search);
       const confirmed = unlessThrown([OrbitMismatch], () => reduction.resultFor(search));
-      return confirmed === undefined ? brokenBy("a trace up to symmetry is no trace of the spec") : undefined;
+      if (confirmed !== undefined) return undefined;
+      // The real state may have the values of a quantifier in another order.
+      const [found] = search.verdicts.faults;
+      if (found !== undefined) return afterError(excerptOf(found.fault.span, engine.model));
+      return brokenBy("a trace up to symmetry is no trace of the spec");
     },
   };
 }

@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
+import { excerptOf } from "../../engine/outline.js";
 import { EvaluationFault, type Fault, resultOrFault } from "../../engine/transition-system.js";
 import type { Spec } from "../core.js";
 import { type AsymmetryWatch, Level, type Term } from "../evaluate/index.js";
@@ -51,6 +52,8 @@ class CheckedMachine extends Machine {
   #running = -1;
   #tracker: (BranchVisitor & { readonly inner: BranchVisitor }) | undefined;
   #describeBranch: (() => string) | undefined;
+  /** An error among the branches that were listed last. */
+  #error: Fault | undefined;
 
   constructor(spec: Spec, heap: Heap, options: MachineOptions, orbits: Orbits) {
     const watch = watchOf(orbits);
@@ -82,7 +85,7 @@ class CheckedMachine extends Machine {
     } else this.costs.add(present(this.behaviour).next.name, watch.cause ?? this.#firstCause, permutations);
     const transition = this.#findDifference(() => false);
     if (transition === undefined) return true;
-    return visitor.fault(this.#asymmetry(present(this.transitions[transition]).name), transition);
+    return visitor.fault(this.#asymmetry(present(this.transitions[transition]).name, this.#error), transition);
   }
 
   /** Returns a visitor that also finds the transitions with events. */
@@ -130,11 +133,11 @@ class CheckedMachine extends Machine {
       watch.cause = outer;
       if (watch.events === before && !this.#isAlwaysSuspect) return truth;
       this.costs.add(name, cause ?? this.#firstCause, watch.permutations * SHARE_OF_PART);
-      const differs = this.#findInImages(states, () => resultOrFault(code) !== truth || undefined);
+      const other = this.#findInImages(states, () => [resultOrFault(code)].find((each) => each !== truth));
       watch.events = before;
       watch.cause = outer;
-      if (differs) throw new EvaluationFault(this.#asymmetry(name));
-      return truth;
+      if (other === undefined) return truth;
+      throw new EvaluationFault(this.#asymmetry(name, typeof other === "boolean" ? undefined : other));
     };
   }
 
@@ -164,10 +167,14 @@ class CheckedMachine extends Machine {
     this.#describeBranch ??= this.#compileDescription();
     const describe = this.#describeBranch;
     const branches = new Map<string, number>();
+    this.#error = undefined;
     super.successors({
       isSkipped,
       state: (transition) => branches.set(describe(), transition).size > 0,
-      fault: (_, transition) => branches.set("error", transition).size > 0,
+      fault: (fault, transition) => {
+        this.#error ??= fault;
+        return branches.set("error", transition).size > 0;
+      },
     });
     return branches;
   }
@@ -185,9 +192,11 @@ class CheckedMachine extends Machine {
     };
   }
 
-  #asymmetry(name: string): Fault {
-    const message = `\`${name}\` tells the values apart`;
-    return { kind: "assert", span: present(this.spec.symmetry).expr.span, message, parts: [] };
+  /** See `Symmetry.asymmetryOf`. `error`: that of an image, if the difference is one. */
+  #asymmetry(name: string, error: Fault | undefined): Fault {
+    const { span } = present(this.spec.symmetry).expr;
+    if (error !== undefined) return { kind: "limit", span, message: excerptOf(error.span, this.spec), parts: [] };
+    return { kind: "assert", span, message: `\`${name}\` tells the values apart`, parts: [] };
   }
 }
 

@@ -29,6 +29,7 @@ import { part, type Scope, type Term, type TermOf } from "./scope.js";
 import { sharedFilter } from "./shared-filters.js";
 import { withEarlyTests } from "./solving/early-tests.js";
 import { Level } from "./summary.js";
+import { testLoop, tryForErrors } from "./symmetry/eager-loops.js";
 import { nestingIn, parameterNames, recorded, type Trail } from "./trail.js";
 import { isCountedOnce, placeOf, primed } from "./unfold.js";
 
@@ -52,7 +53,7 @@ export interface Goal {
   readonly trail?: Trail | undefined;
   /** Defined if a solution is a step of `Next`. */
   readonly arms?: Arms | undefined;
-  /** Compiles a choice from a set, if a walk may draw it. */
+  /** Compiles a choice from a set, if a walk may draw it, or if it is only tested. */
   readonly choice?: typeof loop | undefined;
   /** Defined in `Init`, unless the code can be entered from its own rest. True if no choice is drawn. */
   readonly isListing?: (() => boolean) | undefined;
@@ -331,8 +332,10 @@ function forall(term: TermOf<"forall">, outer: Context, goal: Goal, rest: Step):
       return cases.push(frame.save()) > 0;
     };
   });
+  const tryEach = context.run.watch && eachForErrors(term, context, goal);
   return () => {
     const [before, at, saved] = [cases, position, frame.save()];
+    tryEach?.();
     since = heap.now;
     cases = [];
     position = 0;
@@ -340,6 +343,18 @@ function forall(term: TermOf<"forall">, outer: Context, goal: Goal, rest: Step):
     [cases, position] = [before, at];
     frame.restore(saved);
     return goesOn;
+  };
+}
+
+/** Runs each conjunct of a `\A` alone. One that is false must not hide an error that `SYMMETRY` puts before it. */
+function eachForErrors(term: TermOf<"forall">, context: Context, { state, level, isTest = false }: Goal): () => void {
+  const goal = { state, level, isTest, countsWitnesses: false };
+  const conjunct = (scope: Scope): Step => action({ expr: term.expr.body, scope }, context, goal, () => true);
+  const all = loops(term.expr.binders, term, context, conjunct);
+  return () => {
+    const saved = state.values.slice();
+    tryForErrors(all, term, context);
+    state.values.set(saved);
   };
 }
 
@@ -379,7 +394,7 @@ export function enabled(term: Term, context: Context): Test {
   if (mixture !== undefined) return failing("limit", mixture.span, describeMixture(mixture));
   const inner = insideEnabled(context, instance);
   const state = inner.next;
-  const goal = { state, level: Level.action, countsWitnesses: false, isTest: true };
+  const goal = { state, level: Level.action, countsWitnesses: false, isTest: true, choice: testLoop(term) };
   return not(
     afresh(
       state,

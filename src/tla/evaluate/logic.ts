@@ -1,4 +1,4 @@
-import type { BinaryOperator, Expr, UnaryOperator } from "../core.js";
+import type { BinaryOperator, Binder, Expr, UnaryOperator } from "../core.js";
 import { equal, UNSET, type Value } from "../values/index.js";
 import { composes, enabled } from "./actions.js";
 import { loops } from "./binders.js";
@@ -9,7 +9,8 @@ import { inclusion, membership } from "./membership/membership.js";
 import { underPrime } from "./names.js";
 import { comparison, isComparison } from "./natives.js";
 import { logged } from "./reads.js";
-import { is, part, type Term, type TermOf } from "./scope.js";
+import { is, part, type Scope, type Term, type TermOf } from "./scope.js";
+import { testLoop } from "./symmetry/eager-loops.js";
 import { placeOf, primed, resolve } from "./unfold.js";
 
 /* The operators whose value is a Boolean. */
@@ -33,17 +34,17 @@ export function logical(term: Term, context: Context): Test {
   if (choice !== undefined) return logical(choice, context);
   const { expr, scope } = term;
   const of = (each: Expr): Test => truth(part(term, each), context);
+  const holdsForAll = (binders: readonly Binder[], body: (inner: Scope) => Test): Test =>
+    loops(binders, term, context, body, testLoop(term));
   switch (expr.kind) {
     case "and":
       return all(expr.items.map(of));
     case "or":
       return any(expr.items.map(of));
     case "forall":
-      return loops(expr.binders, term, context, (inner) => keptTruth({ expr: expr.body, scope: inner }, context));
+      return holdsForAll(expr.binders, (inner) => keptTruth({ expr: expr.body, scope: inner }, context));
     case "exists":
-      return not(
-        loops(expr.binders, term, context, (inner) => not(keptTruth({ expr: expr.body, scope: inner }, context))),
-      );
+      return not(holdsForAll(expr.binders, (inner) => not(keptTruth({ expr: expr.body, scope: inner }, context))));
     case "box": {
       const isUnchanged = unchanged(part(term, expr.subscript), context);
       return any([isUnchanged, of(expr.action)]);

@@ -268,15 +268,18 @@ export class StepTests {
       }
       if (slots[link] === TOO_MANY) return whole();
       let result = neutral;
+      let isDecided = false;
       for (let start = slots[link] as number; start !== NO_CASE; start = slots[link] as number) {
         for (let at = 0; at < cells.length; at++) (cells[at] as Cell).value = slots[start + 1 + at] as Value;
         this.#row = start;
         const outcome = test();
-        if ((outcome & decisive) !== 0) {
+        if (isDecided) result |= outcome & VARIES;
+        else if ((outcome & decisive) !== 0) {
           result = decisive === YES ? YES | VARIES : outcome | (result & VARIES);
-          break;
-        }
-        result |= outcome;
+          // See symmetry/eager-loops.ts.
+          if (this.#context.run.watch === undefined) break;
+          isDecided = true;
+        } else result |= outcome;
         if (outcome === neutral) slots[link] = slots[start] as number;
         else link = start;
       }

@@ -1,6 +1,7 @@
 import { catchFault } from "../../../engine/transition-system.js";
 import type { Expr } from "../../core.js";
-import { contains, forEachBriefly, isSubset, UNSET, type Value } from "../../values/index.js";
+import { contains, forEachBriefly, isExplicit, isSubset, UNSET, type Value } from "../../values/index.js";
+import { mayHaveModelValues } from "../asymmetry.js";
 import { patternOf } from "../binders.js";
 import { demandingName } from "../calls/arguments.js";
 import { lazy, truth, value } from "../compile.js";
@@ -10,6 +11,7 @@ import { atEachUse } from "../names.js";
 import { is, part, type Term, type TermOf } from "../scope.js";
 import { isLazy } from "../sets.js";
 import { Trait } from "../summary.js";
+import { tryForErrors } from "../symmetry/eager-loops.js";
 import { placeOf, resolve } from "../unfold.js";
 import { mayHideError, sievedBy } from "./hidden-errors.js";
 
@@ -147,12 +149,20 @@ export function membership(left: Term, right: Term, whole: Term, context: Contex
 }
 
 export function inclusion(left: Term, right: Term, whole: Term, context: Context): Test {
-  const { heap } = context.run;
+  const { heap, watch } = context.run;
   const operands: Operand[] = [];
   const parts = byParts(right, context, true, operands);
   const set = lazy(right, context);
+  /** Returns false. Under `SYMMETRY`, the first element that is no member must not hide an error in another. */
+  const refuse = (items: Value, isMember: Member): boolean => {
+    if (watch === undefined || !isExplicit(heap, items) || !mayHaveModelValues(heap, items)) return false;
+    tryForErrors(() => forEachBriefly(heap, items, (each) => isMember(each) || true), whole, context);
+    return false;
+  };
+  const isIn = (items: Value, all: Value): boolean =>
+    isSubset(heap, items, all) || (!isExplicit(heap, all) && refuse(items, (each) => contains(heap, all, each)));
   const test: Member = parts
-    ? afterOperands(operands, (items) => forEachBriefly(heap, items, parts))
-    : (items) => isSubset(heap, items, set());
+    ? afterOperands(operands, (items) => forEachBriefly(heap, items, parts) || refuse(items, parts))
+    : (items) => isIn(items, set());
   return tested(left, lazy(left, context), test, whole, context);
 }

@@ -15,7 +15,7 @@ import { isCountedOnce, isRecursiveCall, primed, unfold } from "../../evaluate/u
 import { bind } from "../expressions/binders.js";
 import type { Expressions, Frame } from "../expressions/frame.js";
 import { checkedBodyAt } from "../expressions/functions.js";
-import { ALWAYS, and, assuming, less, literal, NEVER, type Node, not } from "../terms/index.js";
+import { ALWAYS, and, assuming, type Guarded, less, literal, NEVER, type Node, not } from "../terms/index.js";
 import { membersOf, storable } from "../values/access.js";
 import { contains } from "../values/described.js";
 import { equal } from "../values/equality.js";
@@ -48,8 +48,10 @@ export function enabled(term: Term, frame: Frame, options: SolverOptions): Node 
   const { instance, mixture } = solvedBy(term, context.run, context.now);
   if (mixture !== undefined) throw new Unsupported("`ENABLED` of variables of several modules", mixture.span);
   const solver = new Solver({ ...options, countsWitnesses: false, isTest: true }, insideEnabled(context, instance));
-  const { value, failure } = hasBranch(solver.solve(term, now, () => END));
-  frame.run.fail(failure);
+  const branches = solver.solve(term, now, () => END);
+  const { value, failure } = hasBranch(branches);
+  // Under `SYMMETRY`, an image of the state has the branches in another order.
+  frame.run.fail(context.run.watch === undefined ? failure : countBranches(branches).failure);
   return value;
 }
 
@@ -250,8 +252,19 @@ export class Solver {
     return this.after(
       frame,
       () => frame.run.map(frame.cases(binders, term), (scopeOf) => ({ expr: body, scope: scopeOf() })),
-      (cases) => cases.reduceRight((later, { guard, value }) => before(later, guard, value), rest)(frame),
+      (cases) =>
+        this.#unlessFailed(this.#tryEach(cases, frame), () =>
+          cases.reduceRight((later, { guard, value }) => before(later, guard, value), rest)(frame),
+        ),
     );
+  }
+
+  /** Under `SYMMETRY`, each conjunct of a `\A` also runs alone, as in the evaluator. */
+  #tryEach(conjuncts: readonly Guarded<Term>[], frame: Frame): Attempt<Node> {
+    if (this.context.run.watch === undefined) return countBranches(END);
+    const apart = new Solver({ ...this.options, hasLoops: false, arms: undefined }, this.context);
+    const alone = ({ guard, value }: Guarded<Term>) => apart.#if(guard, () => apart.#action(value, frame, () => END));
+    return countBranches(either(conjuncts.map(alone)));
   }
 
   #binary(term: TermOf<"binary">, frame: Frame, rest: Rest): Step {

@@ -69,7 +69,15 @@ export function forAll(binders: readonly Binder[], term: Term, frame: Frame, bod
   const holds = (scope: () => Scope): Node => body(scope());
   const testItems = (): Node => passAll(run, scopesIn(sets, binders, term, run, contentsOf), holds);
   const byItems = sets.some(listOf) ? inAnyOrder(run, sets, testItems) : undefined;
-  return byItems ?? run.every(scopesIn(sets, binders, term, run, elementsIn), holds);
+  if (byItems !== undefined) return byItems;
+  const scopes = scopesIn(sets, binders, term, run, elementsIn);
+  return sets.some((each) => mayBePermuted(each, frame)) ? passAll(run, scopes, holds) : run.every(scopes, holds);
+}
+
+/** True if an image of the state may have the elements in another order. Then none may hide the failure of another. */
+export function mayBePermuted(set: Symbolic, { run, context }: Frame): boolean {
+  const { watch } = context.run;
+  return watch !== undefined && elementsIn(run, set).some(({ value }) => watch.isMoved(value.value));
 }
 
 /** @param field the name of the only field of the result that is used */

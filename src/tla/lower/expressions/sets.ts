@@ -9,10 +9,10 @@ import { recordSet, subsets as subsetsOfValue, unionAll, type Value } from "../.
 import { ALWAYS, type Guarded, type Node, not } from "../terms/index.js";
 import { contentsOf, elementsIn, isListable, listOf, membersOf, only } from "../values/access.js";
 import { contains, functions, isSubset, subsets } from "../values/described.js";
-import { areAll } from "../values/items.js";
+import { areAll, passAll, wideListOf } from "../values/items.js";
 import { difference, filter, filterItems, intersection, union } from "../values/sets.js";
 import type { Members, Symbolic } from "../values/symbolic.js";
-import { bind, rangeOf, scopesOf } from "./binders.js";
+import { bind, mayBePermuted, rangeOf, scopesOf } from "./binders.js";
 import type { Frame } from "./frame.js";
 import { entriesOf } from "./functions.js";
 
@@ -139,5 +139,9 @@ export function inclusion(left: Term, right: Term, frame: Frame): Node {
   const { run } = frame;
   const subset = frame.lazy(left);
   const parts = byParts(right, frame, true);
-  return parts ? areAll(run, subset, parts) : isSubset(run, subset, frame.lazy(right));
+  const isEager = () => subset.form !== "described" && !wideListOf(subset) && mayBePermuted(subset, frame);
+  if (parts) return isEager() ? passAll(run, elementsIn(run, subset), parts) : areAll(run, subset, parts);
+  const whole = frame.lazy(right);
+  if (whole.form !== "described" || !isEager()) return isSubset(run, subset, whole);
+  return passAll(run, elementsIn(run, subset), (element) => contains(run, whole, element));
 }

@@ -72,9 +72,15 @@ export function enabled(term: Term, { unit, now, context }: Frame): Word {
   const next = unit.procedures.cell(size).address;
   const frame = new Frame(unit, now, next, insideEnabled(context, undefined));
   const goal = { frame, countsWitnesses: false, isTest: true, assigned: new Set<Declaration>() };
+  const unassigned = Array.from({ length: size }, (_, at) => store(next + 4 * at, 0));
+  if (context.run.watch !== undefined) {
+    // An image of the state has the branches in another order, so all run.
+    const { address } = unit.procedures.cell();
+    return inTurn(...unassigned, store(address, 0), action(term, goal, store(address, 1)), load(address));
+  }
   const stop = halt.set(bitOr(halt.value, STOPPED));
   return inTurn(
-    ...Array.from({ length: size }, (_, at) => store(next + 4 * at, 0)),
+    ...unassigned,
     action(term, goal, stop),
     bitAnd(halt.value, STOPPED),
     halt.set(bitAnd(halt.value, ~STOPPED)),
@@ -231,7 +237,11 @@ function forall(term: TermOf<"forall">, goal: Goal, rest: Word): Word {
     const first = withValues(term.scope, names, values, frame, (scope) => action({ expr: body, scope }, goal, others));
     return either(less(position, sizeOf(list)), first, rest);
   };
-  return proceed(cases, 0);
+  if (frame.context.run.watch === undefined) return proceed(cases, 0);
+  // Under `SYMMETRY`, each conjunct also runs alone, as in the evaluator.
+  const apart = { frame, countsWitnesses: false, isTest: goal.isTest === true, assigned: goal.assigned };
+  const tryEach = eachCase(binders, term, frame, (scope) => action({ expr: body, scope }, apart, inTurn()));
+  return inTurn(tryEach, proceed(cases, 0));
 }
 
 function targetIn(term: Term, { context }: Frame, inner = context): number | undefined {

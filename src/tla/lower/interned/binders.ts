@@ -21,7 +21,7 @@ import {
   when,
 } from "./runtime/words.js";
 import { elementsOf } from "./sets.js";
-import { isMoved } from "./symmetry.js";
+import { hasModelValues, isMoved } from "./symmetry.js";
 
 /* Loops over the values of binders. As in TLC, the first binder varies fastest. */
 
@@ -61,12 +61,23 @@ export function rangeOf({ set }: Binder, term: Term, frame: Frame): Word {
   return set === undefined ? failed : elementsOf(part(term, set), frame);
 }
 
-/** True if a case of the binders passes a test. It stops there. */
+/** Like `someItem`. Under `SYMMETRY`, an element with model values must not hide the failure of a later one. */
+export function someElement(set: Local, test: (item: Local) => Word, { context }: Frame): Word {
+  if (context.run.watch === undefined) return someItem(set, test);
+  return named(0, (isFound) => {
+    const isLast = (item: Local): Word =>
+      inTurn(when(test(item), assign(isFound, 1)), all([isFound, any([halt.value, not(hasModelValues(set))])]));
+    return inTurn(drop(someItem(set, isLast)), isFound);
+  });
+}
+
+/** True if a case of the binders passes a test. */
 export function someCase(binders: readonly Binder[], term: Term, frame: Frame, test: Body): Word {
   const ranges = binders.map((binder) => rangeOf(binder, term, frame));
   return allNamed(ranges, (...sets) =>
     binders.reduce<Body>(
-      (inner, binder, at) => (scope) => someItem(present(sets[at]), (item) => bind(scope, binder, item, frame, inner)),
+      (inner, binder, at) => (scope) =>
+        someElement(present(sets[at]), (item) => bind(scope, binder, item, frame, inner), frame),
       test,
     )(term.scope),
   );
