@@ -262,7 +262,8 @@ export class Solver {
   /** Under `SYMMETRY`, each conjunct of a `\A` also runs alone, as in the evaluator. */
   #tryEach(conjuncts: readonly Guarded<Term>[], frame: Frame): Attempt<Node> {
     if (this.context.run.watch === undefined) return countBranches(END);
-    const apart = new Solver({ ...this.options, hasLoops: false, arms: undefined }, this.context);
+    const { arms, ...options } = this.options;
+    const apart = new Solver({ ...options, hasLoops: false }, this.context);
     const alone = ({ guard, value }: Guarded<Term>) => apart.#if(guard, () => apart.#action(value, frame, () => END));
     return countBranches(either(conjuncts.map(alone)));
   }
