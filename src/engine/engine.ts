@@ -145,8 +145,8 @@ export interface Symmetry<S> {
   readonly eager: Engine<S> | undefined;
   /**
    * Defined if `eager` verifies the symmetry in every state that it evaluates, and has an error where it is broken.
-   * Returns the reason as a clause for such an error, and undefined for any other. If its kind is not `assert`, an image
-   * of the state has an error of the spec, and this returns the text of that place.
+   * Returns the reason as a clause for such an error, and undefined for any other. If its kind is not `assert`, an
+   * image of the state has an error of the spec, and this returns the text of that place.
    */
   asymmetryOf?(fault: Fault): string | undefined;
   /** True if checkpoints without `SearchHead.reduced` are of a search of orbits. */
