@@ -1,32 +1,26 @@
 import { present } from "../base/present.js";
-import { processorTime } from "../base/processor-time.js";
-import type { InternalOptions, Pause, PausedSearch } from "../check/options.js";
+import type { InternalOptions } from "../check/options.js";
 import type { Profile } from "../check/outcome/profile.js";
 import { shortestFailureIn } from "../check/outcome/trace.js";
 import { type Clock, startClock } from "../check/progress.js";
+import type { PausedSearch } from "../check/running/pauses.js";
 import type { Outline } from "../engine/outline.js";
-import { withRemarks } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
 import { languageOf } from "../languages.js";
 import { type Find, withFinder, withNewFailures } from "./finds.js";
 import { yieldingToWalks } from "./runs/yielding.js";
 import type { Facts, Row, Task, Turn } from "./task.js";
 import { Turns } from "./turns.js";
-import { COSTS, LASTING, LONG, SEEMING_BUDGET, SHARES, SHORT, WEIGHTS, workOf } from "./work.js";
+import { COSTS, LASTING, LONG, SEEMING_BUDGET, SHARES, SHORT } from "./work.js";
 
 /*
- * Divides the work of a check. The first search pauses at counted positions. Each task then gets a credit for the work
- * of that search, by its share. The tasks take turns until each has spent its credit, or waits for something.
+ * Divides the work of a check between its tasks, in rounds. The first search opens each round with one turn. Each other
+ * task then gets a credit for that work, by its share. They take turns until each has spent its credit, or waits for
+ * something. With the share 1/10, a task gets one turn of 250,000 units for each 2,500,000 units of the first search.
  */
 
 /** The tasks that store states give way once the process has used this share of its memory. */
 const SHARE_OF_MEMORY = 1 / 2;
-
-/** `onKnown` is first called after these seconds. Then it follows each find, and each growth of the time. */
-const KNOWN = { seconds: 0.5, growth: 2 };
-
-/** Its notes on growth measure the whole sample, which only a check of this many processor milliseconds affords. */
-const MEASURED_AFTER = 5000;
 
 interface Entry extends Row {
   readonly task: Task;
@@ -41,16 +35,19 @@ export class Agenda {
   /** What each search of the check inherits. */
   readonly options: InternalOptions;
   readonly facts: Facts;
-  /** The work of the first search, and that of the tasks by their roles. */
+  /** The work of the tasks by their roles. */
   readonly work = { first: 0, watching: 0, finding: 0, proving: 0 };
+  /** The first search in its latest pause. A hunt has none. */
+  first: PausedSearch | undefined;
+  /** The first result that a task has returned. */
+  ending: CheckResult | undefined;
+  isClosed = false;
+  /** Tells the tasks beside the first search to return. */
   readonly #closing = new AbortController();
+  #firstEntry: Entry | undefined;
   #entries: readonly Entry[] = [];
-  #first: PausedSearch | undefined;
-  #counted = { states: 0, steps: 0 };
   /** The shortest first, because a claim keeps the first trace that it gets. */
   readonly #finds: Find[] = [];
-  #ending: CheckResult | undefined;
-  #known = { seconds: 0, found: 0 };
   #profile: Profile | undefined;
   readonly #seconds = new Map<string, number>();
   #booked = 0;
@@ -75,7 +72,7 @@ export class Agenda {
     this.options = {
       ...given,
       ...yieldingToWalks(model, given, this.clock),
-      onProvisional: onProvisional && ((result, seconds) => onProvisional(this.#amend(result, false), seconds)),
+      onProvisional: onProvisional && ((result, seconds) => onProvisional(this.amend(result), seconds)),
       onProfile: onProfile && keepProfile,
     };
   }
@@ -94,24 +91,68 @@ export class Agenda {
     return this.#entries.every(({ turns }) => turns.isOver);
   }
 
-  /** Returns the pause for the first search. */
-  schedule(rows: readonly Row[]): Pause {
-    this.#entries = rows.flatMap((row) => (row.task ? this.#entryOf(row, row.task) : []));
-    return (first) => this.#pause(first);
+  /** Lets the tasks take turns until one has a result. The rows must have a first search, which always returns one. */
+  async run(rows: readonly Row[]): Promise<CheckResult> {
+    this.schedule(rows);
+    try {
+      while (this.ending === undefined) await this.takeRound();
+      return this.ending;
+    } finally {
+      await this.close();
+    }
   }
 
-  /** Ends the tasks. The first search has to be over. */
+  schedule(rows: readonly Row[]): void {
+    const entries = rows.flatMap((row) => (row.task ? this.#entryOf(row, row.task) : []));
+    this.#firstEntry = entries.find(({ role }) => role === "first");
+    this.#entries = entries.filter(({ role }) => role !== "first");
+  }
+
+  async takeRound(): Promise<void> {
+    const work = (await this.#takeFirstTurn()) / this.#workers;
+    if (this.ending !== undefined) return;
+    for (const entry of this.#entries) entry.credit += this.#shareOf(entry) * work;
+    for (let isBusy = true; isBusy; ) {
+      isBusy = false;
+      for (const entry of this.#entries) {
+        if (!this.#mayTakeTurn(entry, work)) continue;
+        isBusy = true;
+        await this.time(entry.name, () => entry.turns.take());
+        if (!entry.turns.isOver || entry.role !== "finding" || this.hasSpareMemory) continue;
+        // The first search measures the process, and would count this garbage as in use.
+        entry.task.release?.();
+        this.options.collectGarbage?.();
+      }
+    }
+  }
+
+  /** Returns the work of which the other tasks get their shares. Without a first search, that is one unit. */
+  async #takeFirstTurn(): Promise<number> {
+    const isRestoring = this.options.from !== undefined && this.first === undefined;
+    const before = this.work.first;
+    await this.#firstEntry?.turns.take();
+    const work = this.work.first - before;
+    // The tasks have had their share of the work in a checkpoint.
+    return isRestoring ? Math.min(work, SHORT) : Math.max(1, work);
+  }
+
+  /** Ends all tasks. */
   async close(): Promise<void> {
-    this.#closing.abort();
-    for (const { name, turns } of this.#entries)
-      while (turns.hasBegun && !turns.isOver) await this.time(name, () => turns.take());
+    this.isClosed = true;
+    await this.#firstEntry?.turns.finish();
+    await this.#closeOthers();
   }
 
-  /** Ends the tasks after a complete search, and frees their memory for its temporal claims. */
-  async release(): Promise<void> {
-    await this.close();
+  /** Ends the tasks beside a complete first search, and frees their memory for its temporal claims. */
+  async releaseOthers(): Promise<void> {
+    await this.#closeOthers();
     for (const { task } of this.#entries) task.release?.();
     if (this.work.finding > 0) this.options.collectGarbage?.();
+  }
+
+  async #closeOthers(): Promise<void> {
+    this.#closing.abort();
+    for (const { name, turns } of this.#entries) if (turns.isRunning) await this.time(name, () => turns.finish());
   }
 
   /** Lets each task do the work that the report of this search needs. */
@@ -142,58 +183,7 @@ export class Agenda {
   conclude(result: CheckResult): CheckResult {
     const further = [...this.#seconds].map(([name, seconds]) => ({ name, seconds }));
     if (this.#profile !== undefined) this.given.onProfile?.({ ...this.#profile, further });
-    return this.#amend(result, false);
-  }
-
-  async #pause(first: PausedSearch): Promise<CheckResult | undefined> {
-    const work = this.#count(first) / this.#workers;
-    for (const entry of this.#entries) entry.credit += this.#shareOf(entry) * work;
-    for (let isBusy = true; isBusy; ) {
-      isBusy = false;
-      for (const entry of this.#entries) {
-        if (!this.#mayTakeTurn(entry, work)) continue;
-        isBusy = true;
-        await this.time(entry.name, () => entry.turns.take());
-        if (!entry.turns.isOver || entry.role !== "finding" || this.hasSpareMemory) continue;
-        // The first search measures the process, and would count this garbage as in use.
-        entry.task.release?.();
-        this.options.collectGarbage?.();
-      }
-    }
-    // The searches that follow may be stopped. A resumed check then finds what the tasks have logged.
-    if (this.#ending !== undefined) first.save();
-    else this.#reportKnown(first);
-    return this.#ending;
-  }
-
-  /** Returns the work of the first search since its last pause. */
-  #count(first: PausedSearch): number {
-    const { counts, hasGraph } = first;
-    const { from } = this.options;
-    const weight = this.#weightOf(first) * (hasGraph ? WEIGHTS.withGraph : 1);
-    // A search may start again.
-    if (counts.states < this.#counted.states) this.#counted = { states: 0, steps: 0 };
-    const work = workOf(counts, weight) - workOf(this.#counted, weight);
-    const isRestored = from !== undefined && this.#first === undefined;
-    this.#first = first;
-    this.#counted = { states: counts.states, steps: counts.steps };
-    this.work.first += work;
-    // The tasks have had their share of the work in a checkpoint.
-    return isRestored ? Math.min(work, SHORT) : Math.max(1, work);
-  }
-
-  /**
-   * The clock chooses the code for TLA+, and with it when another search shows a find. The first search goes on after
-   * that, so its trace stays the same. But the work before a cut at `maxStates` can decide a status.
-   */
-  #weightOf({ engine, code }: PausedSearch): number {
-    if (engine.name === "reference") return WEIGHTS.interpreted;
-    if (languageOf(this.model).name === "steps") return WEIGHTS.compiled;
-    if (Number.isFinite(this.options.maxStates)) return WEIGHTS.interned;
-    if (code === undefined) return WEIGHTS.evaluated;
-    // The searches for the bugs of an endless spec must not wait for many cheap steps.
-    const mayBeEndless = this.work.first < SHORT || this.facts.seemsEndless;
-    return code === "interned" || mayBeEndless ? WEIGHTS.interned : WEIGHTS.unrolled;
+    return this.amend(result);
   }
 
   /** Returns the work of a task for each unit of the first search. */
@@ -220,7 +210,7 @@ export class Agenda {
 
   /** A task has one worker. So that it gets its share of the time, its share of the work is divided by these. */
   get #workers(): number {
-    return present(this.#first).engine.name === "reference" ? 1 : (this.options.workers ?? 1);
+    return this.first?.engine.name === "reference" ? 1 : (this.options.workers ?? 1);
   }
 
   get #total(): number {
@@ -230,22 +220,22 @@ export class Agenda {
 
   get #reach(): number {
     const { first, finding } = this.work;
-    return present(this.#first).counts.states * (1 + (this.#workers * finding) / Math.max(1, first));
+    return present(this.first).counts.states * (1 + (this.#workers * finding) / Math.max(1, first));
   }
 
   /** A task saves up nothing while it waits, and nothing from an earlier share. */
   #mayTakeTurn(entry: Entry, work: number): boolean {
-    if (this.#ending !== undefined || entry.turns.isOver) return false;
+    if (this.ending !== undefined || entry.turns.isOver) return false;
     entry.credit = Math.min(entry.credit, entry.isDue?.() === false ? 0 : this.#shareOf(entry) * work);
     if (entry.credit <= 0) return false;
     const { signal, mustYield } = this.options;
-    return !signal?.aborted && this.clock.secondsLeft() !== 0 && !mustYield?.(this.#counted.states);
+    return !signal?.aborted && this.clock.secondsLeft() !== 0 && !mustYield?.(this.first?.counts.states ?? 0);
   }
 
   #entryOf(row: Row, task: Task): Entry {
     const turns = new Turns(async (endTurn) => {
       const result = await task.run(this.#turnOf(entry, endTurn));
-      if (!this.#closing.signal.aborted) this.#ending ??= result;
+      if (row.role === "first" || !this.#closing.signal.aborted) this.ending ??= result;
     });
     // A task first saves up for compiling its model.
     const entry: Entry = { ...row, task, turns, credit: -COSTS.compiling, isDue: undefined };
@@ -257,7 +247,7 @@ export class Agenda {
     const signal = AbortSignal.any([this.#closing.signal, ...(this.options.signal ? [this.options.signal] : [])]);
     return {
       get first() {
-        return present(agenda.#first);
+        return present(agenda.first);
       },
       get reach() {
         return agenda.#reach;
@@ -280,28 +270,17 @@ export class Agenda {
       },
       found: (find, finder) => this.found(find, finder),
       report: (result) => {
-        const amended = this.#amend(result, true);
+        const amended = this.amend(result, { isRunning: true });
         for (const { task } of this.#entries) task.prepareReport?.(amended, true);
-        return this.#amend(result, true);
+        return this.amend(result, { isRunning: true });
       },
     };
   }
 
-  /** A find counts however the first search has ended. A `VIEW` or an earlier violation may have kept it from that run. */
-  #amend(result: CheckResult, isRunning: boolean): CheckResult {
+  /** Adds the finds and the counts of the tasks. A `VIEW` or a violation may keep the first search from a find. */
+  amend(result: CheckResult, { isRunning = false } = {}): CheckResult {
     const joined = this.#finds.reduce<CheckResult>((each, find) => withNewFailures(each, find, this.model), result);
     if (result.cut === undefined || result.exact) return joined;
     return this.#entries.reduce((each, { task }) => task.amend?.(each, isRunning) ?? each, joined);
-  }
-
-  /** This follows the clock, so it must change nothing. */
-  #reportKnown({ found, result, findGrowth }: PausedSearch): void {
-    const [{ onKnown }, last] = [this.options, this.#known];
-    if (onKnown === undefined) return;
-    const seconds = this.clock.elapsed();
-    if (seconds < KNOWN.seconds || (found === last.found && seconds < KNOWN.growth * last.seconds)) return;
-    this.#known = { seconds, found };
-    const isLong = Math.min(1000 * seconds, processorTime() ?? Infinity) >= MEASURED_AFTER;
-    onKnown(this.#amend(withRemarks(result(), isLong ? findGrowth() : []), false));
   }
 }

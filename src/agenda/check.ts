@@ -1,8 +1,7 @@
 import { type Bounds, isByEvents } from "../base/bounds.js";
 import { examineVerdicts, optionsOfFirst } from "../check/caveats.js";
-import { checkClaims } from "../check/check-claims.js";
+import { searchClaims } from "../check/check-claims.js";
 import { decideAfterDeadlock } from "../check/further/after-deadlock.js";
-import { isReplacement, withoutMark, withPause } from "../check/further/pauses.js";
 import type { InternalOptions } from "../check/options.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
@@ -10,6 +9,7 @@ import { Agenda } from "./agenda.js";
 import { endAtAnswer, endAtFailure } from "./ending/end-search.js";
 import { checkByEvents } from "./events/check-by-events.js";
 import { searchByEvents } from "./events/task.js";
+import { FirstSearch } from "./first-search.js";
 import { hunt } from "./hunt.js";
 import { Ladder } from "./ladder/ladder.js";
 import { climbLadder } from "./ladder/task.js";
@@ -22,8 +22,10 @@ import { watchGrowth } from "./runs/watch-growth.js";
 import type { Row, Task } from "./task.js";
 
 /*
- * One search visits the states of the spec: checkClaims → checkAsItIs → checkWith → explore → runSearch. The tasks of
- * the table take turns with it, and further searches follow it. See docs/internals/agenda.md.
+ * All searches of a check. The first one visits the states of the spec. The other tasks of the table take turns with
+ * it, and further searches follow. See docs/internals/agenda.md.
+ *
+ *   const { status, claims } = await check(model, { maySeekBugs: true, seconds: 60 });
  */
 
 const RENUMBERING = "renumbering";
@@ -31,8 +33,9 @@ const EVENTS = "the search by events";
 const RARITY = "the search by rarity";
 const LADDER = "the ladder of bounds";
 
-function listTasks(agenda: Agenda, attempts: Attempts, runs: RandomRuns, rarity: Task): readonly Row[] {
+function listTasks(agenda: Agenda, first: Task, attempts: Attempts, runs: RandomRuns, rarity: Task): readonly Row[] {
   return [
+    { name: "the first search", task: first, role: "first" },
     { name: "watching what grows", task: watchGrowth(agenda, runs), role: "watching" },
     { name: RUNS, task: runs, role: "finding" },
     { name: "calm runs", task: runs.calmRuns, role: "finding" },
@@ -56,20 +59,22 @@ export async function check(model: Outline, given: InternalOptions = {}): Promis
   const agenda = new Agenda(model, { maySeekBugs: given.seed !== undefined, ...given });
   const { options, clock } = agenda;
   const { bounded = model.chosen?.bounds } = given;
-  const alone = bounded && (await checkWithin(bounded, agenda));
+  const alone = bounded && (await checkInBounds(bounded, agenda));
   if (alone) return agenda.conclude(alone);
 
+  // The tasks take turns until one has a result.
   const attempts = new Attempts(model, options, clock);
   const runs = new RandomRuns(agenda);
   const rarity = new RarityTask(agenda);
-  const pause = agenda.schedule(listTasks(agenda, attempts, runs, rarity));
-  const ofFirst = withPause({ ...optionsOfFirst(model, options), beforeGraph: () => agenda.release() }, pause);
-  const searched = await checkClaims(model, ofFirst).finally(() => agenda.close());
+  const ofFirst = optionsOfFirst(model, options);
+  const first = new FirstSearch(agenda, searchClaims(model, { stepsPerTurn: "rising", ...ofFirst }));
+  const searched = await agenda.run(listTasks(agenda, first, attempts, runs, rarity));
   await agenda.prepareReport(searched);
 
-  const doubted = isReplacement(searched)
-    ? withoutMark(searched)
-    : await agenda.time("testing what a verdict rests on", () => examineVerdicts(searched, model, ofFirst, clock));
+  // The further searches amend that result, one after the other.
+  const doubted = first.hasOwnResult
+    ? await agenda.time("testing what a verdict rests on", () => examineVerdicts(searched, model, ofFirst, clock))
+    : searched;
   const renumbered = await agenda.time(RENUMBERING, () => withRenumbering(doubted, attempts));
   const pastDeadlock = await agenda.time("searching past a deadlock", () =>
     decideAfterDeadlock(renumbered, model, options, clock),
@@ -80,7 +85,7 @@ export async function check(model: Outline, given: InternalOptions = {}): Promis
 }
 
 /** Returns undefined if the spec needs no bounds. */
-function checkWithin(bounds: Bounds | true, agenda: Agenda): Promise<CheckResult | undefined> {
+function checkInBounds(bounds: Bounds | true, agenda: Agenda): Promise<CheckResult | undefined> {
   const { model, options, clock } = agenda;
   if (bounds !== true && isByEvents(bounds)) return agenda.time(EVENTS, () => checkByEvents(agenda, bounds));
   return agenda.time(LADDER, () => new Ladder(model, options, clock).checkAlone(bounds));

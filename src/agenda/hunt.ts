@@ -3,7 +3,7 @@ import { headOf } from "../check/build-result.js";
 import { checkClaims } from "../check/check-claims.js";
 import { hasEffects } from "../check/effects.js";
 import { searchBeside } from "../check/further/search-beside.js";
-import type { InternalOptions, PausedSearch } from "../check/options.js";
+import type { InternalOptions } from "../check/options.js";
 import { claimOf } from "../check/outcome/claim-outcome.js";
 import { selectClaims } from "../check/select-claims.js";
 import { simulatedClaims } from "../check/simulation/simulate.js";
@@ -47,15 +47,14 @@ export async function hunt(model: Outline, given: InternalOptions): Promise<Chec
     onProgress: ({ activity }) => report(activity === SHORTENING ? activity : HUNTING),
   });
   const { clock, facts } = agenda;
-  const openWith = (cut: Cut) => undecidedResult(model, given.claims, cut, clock.elapsed());
-  const first = emptySearch(openWith({ kind: "interrupted" }));
-  const pause = agenda.schedule(listTasks(agenda));
+  agenda.schedule(listTasks(agenda));
   const pace = pacer();
   let [isExhausted, cut]: [boolean, Cut | undefined] = [false, undefined];
   try {
     while (!facts.hasFailure && !isExhausted && cut === undefined) {
       report(HUNTING);
-      isExhausted = (await pause(first)) !== undefined || agenda.isOver;
+      await agenda.takeRound();
+      isExhausted = agenda.ending !== undefined || agenda.isOver;
       await pace();
       cut = cutOf(agenda);
     }
@@ -63,7 +62,7 @@ export async function hunt(model: Outline, given: InternalOptions): Promise<Chec
     await agenda.close();
   }
   const head = { ...headOf(languageOf(model).engine(model, [])), ...(model.pluscal && { pluscal: model.pluscal }) };
-  const open = { ...openWith({ kind: "interrupted" }), ...head };
+  const open = { ...undecidedResult(model, given.claims, { kind: "interrupted" }, clock.elapsed()), ...head };
   if (!facts.hasFailure) return { ...open, isHunt: true, cut };
   const { status, claims, faults, remarks } = agenda.conclude(open);
   return { ...open, isHunt: true, cut: undefined, status, claims, faults, remarks };
@@ -87,24 +86,17 @@ function listTasks(agenda: Agenda): readonly Row[] {
  * The search by rarity ends if it runs out of states, but also if it cannot run. Random runs never end. So this returns
  * a result, which ends the hunt, only if a complete search is short.
  */
-async function searchIfSmall(agenda: Agenda, { signal, facts, first, found }: Turn): Promise<CheckResult | undefined> {
+async function searchIfSmall(agenda: Agenda, { signal, facts, found }: Turn): Promise<CheckResult | undefined> {
   const { model, options, clock } = agenda;
   if (signal.aborted || facts.hasFailure || options.isFurtherWorker) return undefined;
   const claims = simulatedClaims(model, selectClaims(model, options.claims)).map((at) => claimOf(at, model).name);
   const apart = languageOf(model).apart?.(model) ?? model;
-  const beside = { options, clock, size: first, isInPause: true };
+  const beside = { options, clock, isInPause: true };
   const result = await searchBeside(checkClaims, apart, beside, { ...SMALL, claims, isVariant: true });
   const violated = result.claims.filter(({ status, trace }) => status === "fails" && trace !== undefined);
   const { faults } = result;
   if (violated.length + faults.length > 0) found({ claims: violated, faults, remarks: [] }, "a short search");
   return result.cut === undefined || result.cut.kind === "max-depth" ? result : undefined;
-}
-
-/** Stands for the first search. */
-function emptySearch(open: CheckResult): PausedSearch {
-  const counts = { ...open.counts, unexplored: 0 };
-  const actions = { result: () => open, save: () => {}, findGrowth: () => [], sample: () => [] };
-  return { counts, engine: open.engine, hasGraph: false, found: 0, ...actions };
 }
 
 function cutOf({ options: { signal, seconds = 0 }, clock }: Agenda): Cut | undefined {

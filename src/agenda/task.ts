@@ -1,11 +1,11 @@
-import type { PausedSearch } from "../check/options.js";
+import type { PausedSearch } from "../check/running/pauses.js";
 import type { CheckResult } from "../engine/result.js";
 import type { Signal } from "../engine/time-slices.js";
 import type { Find } from "./finds.js";
 
-/** A search beside the first one. It needs a row in the table of check.ts. */
+/** A search of a check. It needs a row in the table of check.ts. */
 export interface Task {
-  /** Begins in its first turn. A result ends the first search, and takes the place of its own. */
+  /** Begins in its first turn. A result ends all tasks, and becomes that of the check. */
   run(turn: Turn): Promise<CheckResult | undefined>;
   /** Drops what it has kept beyond its end, except what a report needs. */
   release?(): void;
@@ -17,7 +17,7 @@ export interface Task {
 
 /** What a task may know and do while it has the turn. */
 export interface Turn {
-  /** The first search, in its latest pause. */
+  /** The first search, in its latest pause. A hunt has none, so its tasks read neither this nor `reach`. */
   readonly first: PausedSearch;
   /** The states that the first search would have if it had also done the work of the searches for bugs. */
   readonly reach: number;
@@ -57,8 +57,8 @@ export interface Row {
   readonly name: string;
   /** Undefined if the spec or the options rule the task out. */
   readonly task: Task | undefined;
-  /** A task that is `watching` runs whenever it is due. One that is `proving` can only say *holds*. */
-  readonly role: "watching" | "finding" | "proving";
-  /** In a hunt: its work for each pause, in place of the rule. */
+  /** The `first` task opens each round. A `watching` one runs whenever it is due. `proving` can only say *holds*. */
+  readonly role: "first" | "watching" | "finding" | "proving";
+  /** In a hunt: its work for each round, in place of the rule. */
   readonly share?: number;
 }

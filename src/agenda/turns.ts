@@ -22,6 +22,15 @@ export class Turns {
     };
   }
 
+  get isRunning(): boolean {
+    return this.hasBegun && !this.isOver;
+  }
+
+  /** Gives a running task all the turns that it needs to return. */
+  async finish(): Promise<void> {
+    while (this.isRunning) await this.take();
+  }
+
   /** Requires a task that is not over. Rejects if the task does. */
   take(): Promise<void> {
     return new Promise((endTurn) => {

@@ -1,38 +1,61 @@
-import type { EngineFactory } from "../engine/engine.js";
+import { asUnsupported } from "../engine/abi/unsupported.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
 import { engineFactoryOf, languageOf } from "../languages.js";
-import { chooseEngine, startReference, withSwitches } from "./choose-engine.js";
+import { chooseEngine, withSwitches } from "./choose-engine.js";
 import { conclude, decide } from "./conclude.js";
-import { isReplacement } from "./further/pauses.js";
-import type { CheckOptions, InternalOptions } from "./options.js";
-import { prepare } from "./prepare.js";
-import { checkPartialOrders, partialOrdersOf } from "./reduce/partial-order.js";
+import type { InternalOptions } from "./options.js";
+import { type PreparedCheck, prepare } from "./prepare.js";
+import { planSearches } from "./reduce/partial-order.js";
 import { reducedCheck } from "./reduce/reduce.js";
 import { explore } from "./restarts.js";
-import type { StartSearch } from "./search.js";
+import type { Searching } from "./running/pauses.js";
 
-/** Checks a model that has the monitors of its selected claims. With partial orders, that takes several searches. */
-export async function checkAsItIs(given: Outline, wanted: CheckOptions): Promise<CheckResult> {
-  const options = withSwitches(wanted);
-  const model = options.engine === "reference" ? given : (languageOf(given).withTimeBound?.(given) ?? given);
-  const make = engineFactoryOf(model, options.engine);
-  const reduced = partialOrdersOf(model, options);
-  if (reduced.length === 0) return checkWith(make, model, options, chooseEngine(options));
-  return checkPartialOrders(reduced, options, (each) => checkWith(make, model, each, chooseEngine(each)));
+/*
+ * Checks a model as it is: it already has the monitors of its claims. That is one search, from the choice of its engine
+ * to its traces. But a resumed check may know the result, and partial orders may need several searches. For example,
+ * `--reduce` on a faulty protocol first searches few orders of steps, and then all of them for a shortest trace.
+ */
+
+export async function* checkOnce(given: Outline, wanted: InternalOptions): Searching {
+  const { log, searchName } = wanted;
+  const known = log?.lookUp(wanted);
+  if (known !== undefined) return known;
+
+  const saving = log?.savingOf(wanted);
+  let result: CheckResult;
+  try {
+    const { model, options } = settle(given, { ...wanted, ...saving });
+    const plan = planSearches(model, options);
+    let next = plan.next();
+    while (!next.done) {
+      // No variable holds a search, so that it is freed before the next one.
+      next = plan.next(
+        await conclude(await decide(yield* explore(prepareReduced(model, next.value), chooseEngine(next.value)))),
+      );
+    }
+    result = next.value;
+  } catch (error) {
+    // The reference interpreter has no checkpoints. Only the first search insists on them.
+    if (!searchName || saving?.keeper === undefined || asUnsupported(error) === undefined) throw error;
+    result = yield* checkOnce(given, { ...wanted, log: undefined });
+  }
+  return log?.record(wanted, result) ?? result;
 }
 
-/** One search, with its restarts, its temporal claims and its traces. */
-export async function checkWith<S>(
-  make: EngineFactory<S>,
-  model: Outline,
-  options: InternalOptions,
-  begin: StartSearch<S> = startReference,
-): Promise<CheckResult> {
-  const reduced = reducedCheck(make, model, options);
-  const prepared = prepare(reduced.make, reduced.model, options);
-  const explored = await explore(prepared, begin);
-  if (isReplacement(explored)) return explored;
-  const decided = await decide(explored);
-  return conclude(decided);
+/** Applies the switches of shortcuts, and makes a bound of a constraint on the time. A cluster has neither. */
+function settle(model: Outline, wanted: InternalOptions): { model: Outline; options: InternalOptions } {
+  const { remote } = wanted;
+  if (remote !== undefined) {
+    const options = { ...wanted, engine: "generated", labellingLimit: remote.labellingLimit } as const;
+    return { model, options };
+  }
+  const options = withSwitches(wanted);
+  const bounded = options.engine === "reference" ? undefined : languageOf(model).withTimeBound?.(model);
+  return { model: bounded ?? model, options };
+}
+
+function prepareReduced(model: Outline, options: InternalOptions): PreparedCheck<unknown> {
+  const reduced = reducedCheck(engineFactoryOf(model, options.engine), model, options);
+  return prepare(reduced.make, reduced.model, options);
 }

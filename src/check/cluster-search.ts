@@ -6,7 +6,7 @@ import type { Outline } from "../engine/outline.js";
 import { USUAL_LABELLING_LIMIT } from "../engine/permutations.js";
 import type { CheckResult } from "../engine/result.js";
 import { SearchCounters } from "../engine/search-counters.js";
-import { engineFactoryOf, languageOf } from "../languages.js";
+import { languageOf } from "../languages.js";
 import { keyOf } from "../search/cluster/events.js";
 import { Expander } from "../search/cluster/expander.js";
 import type { ClusterEvent, Manifest, Place, SearchFiles } from "../search/cluster/files.js";
@@ -16,9 +16,8 @@ import type { SearchEvent } from "../search/packed/checkpoint.js";
 import type { Arrival } from "../search/path.js";
 import { examineVerdicts } from "./caveats.js";
 import { checkClaims } from "./check-claims.js";
-import { checkWith } from "./check-once.js";
 import { decideAfterDeadlock } from "./further/after-deadlock.js";
-import type { Check, CheckOptions, InternalOptions } from "./options.js";
+import type { CheckOptions, InternalOptions, RemoteSearches } from "./options.js";
 import { startClock } from "./progress.js";
 import { ReplayedEvents } from "./replayed-events.js";
 import type { Search, SearchOptions } from "./search.js";
@@ -53,27 +52,20 @@ const LOCAL_MEMORY = 2 ** 29;
  */
 export async function checkOnCluster(
   model: Outline,
-  options: CheckOptions,
+  given: CheckOptions,
   begin: BeginRemote,
   labellingLimit?: number,
 ): Promise<CheckResult> {
-  const checkRemotely: Check = (searched, first) => {
-    const remote = { ...first, engine: "generated", labellingLimit } as const;
-    return checkWith(engineFactoryOf(model), searched, remote, (engine, limits, claims, isReduced) => {
-      const expander = expanderOf(engine, limits.selected, claims, isReduced);
-      const search = new ClusterSearch(engine, limits, expander, () => begin(expander, isReduced));
-      return { search, engine: { name: "generated", refused: undefined } };
-    });
+  const startSearch: RemoteSearches["startSearch"] = (engine, limits, claims, isReduced) => {
+    const expander = expanderOf(engine, limits.selected, claims, isReduced);
+    const search = new ClusterSearch(engine, limits, expander, () => begin(expander, isReduced));
+    return { search, engine: { name: "generated", refused: undefined } };
   };
-  const memory = options.memory ?? LOCAL_MEMORY;
-  const local: InternalOptions = {
-    ...options,
-    wrapFurther: (check) => (searched, later) => check(searched, { ...later, memory }),
-  };
+  const options: InternalOptions = { ...given, remote: { startSearch, labellingLimit, localMemory: LOCAL_MEMORY } };
   const clock = startClock(options);
-  const searched = await checkClaims(model, local, checkRemotely);
-  const doubted = await examineVerdicts(searched, model, local, clock);
-  return decideAfterDeadlock(doubted, model, local, clock);
+  const searched = await checkClaims(model, options);
+  const doubted = await examineVerdicts(searched, model, options, clock);
+  return decideAfterDeadlock(doubted, model, options, clock);
 }
 
 /** Returns the code that `checkOnCluster` has for a search. */
@@ -158,7 +150,7 @@ class ClusterSearch<S> extends ReplayedEvents<S> implements Search<S> {
     return this.counters.end === undefined;
   }
 
-  async follow(onProgress: (workers: number) => unknown): Promise<void> {
+  async *follow(): AsyncGenerator<number> {
     const { counters } = this;
     try {
       const { files, poll } = await this.#begin();
@@ -167,7 +159,7 @@ class ClusterSearch<S> extends ReplayedEvents<S> implements Search<S> {
       while (counters.end === undefined) {
         const { workers, failure } = await poll();
         await this.#update(tracer);
-        await onProgress(workers);
+        yield workers;
         if (counters.end === undefined && failure !== undefined) this.#fail(failure);
       }
       // A search that is cut off shows nothing about the symmetry.

@@ -17,8 +17,8 @@ export interface Search<S> extends SearchResult<S> {
   yieldAt(position: number): void;
   /** Returns a snapshot between two pieces; undefined if the search cannot be continued. */
   snapshot?(): Snapshot | undefined;
-  /** If defined, other processes search, and this waits for them in place of `advance`. */
-  follow?(onProgress: (workers: number) => unknown): Promise<void>;
+  /** If defined, other processes search, and this waits for them in place of `advance`. It yields their number. */
+  follow?(): AsyncGenerator<number>;
   /** Ends the threads of a search that will not go on. */
   abandon?(): void;
   /** The search itself, if it can pause. */

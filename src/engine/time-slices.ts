@@ -19,9 +19,14 @@ export interface Work {
 
 /** Does all of the work. `between` is awaited after each slice but the last. */
 export async function inTimeSlices(work: Work, between: () => unknown): Promise<void> {
+  for await (const _ of timeSlices(work)) await between();
+}
+
+/** Does all of the work, and yields after each slice but the last. */
+export async function* timeSlices(work: Work): AsyncGenerator<void> {
   const sliceSize = new SliceSize();
   while (sliceSize.runSlice(work)) {
-    await between();
+    yield;
     await new Promise<void>((resolve) => schedule(resolve));
   }
 }

@@ -18,8 +18,7 @@ import { obeySymmetry } from "./obey-symmetry.js";
 /** Interrupts a check in the first pause after so many states. */
 function interruptAt(states: number): InternalOptions {
   const interrupt = new AbortController();
-  const pauses: InternalOptions["pauses"] = [async ({ counts }) => void (counts.states >= states && interrupt.abort())];
-  return { signal: interrupt.signal, pauses };
+  return { signal: interrupt.signal, onPause: ({ counts }) => counts.states >= states && interrupt.abort() };
 }
 
 /** Returns the last line of advice. Requires a report that fits its limits. */

@@ -1,11 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { Agenda } from "../../src/agenda/agenda.js";
+import { FirstSearch } from "../../src/agenda/first-search.js";
 import type { Facts, Row, Task } from "../../src/agenda/task.js";
 import { SHORT, TURN } from "../../src/agenda/work.js";
 import { checkClaims } from "../../src/check/check-claims.js";
-import type { InternalOptions, PausedSearch } from "../../src/check/options.js";
+import type { InternalOptions } from "../../src/check/options.js";
+import type { PausedSearch, Searching } from "../../src/check/running/pauses.js";
 import { undecidedResult } from "../../src/check/undecided-result.js";
-import type { CheckResult } from "../../src/engine/result.js";
 import { plain } from "../../src/report/style.js";
 import { formatCheck } from "../../src/report/text.js";
 import { modelOf } from "../support/spec.js";
@@ -28,19 +29,29 @@ interface Scene {
   readonly stride?: number;
 }
 
-/** Pauses an imagined search with four steps for each state. Returns its states at the end. */
+/** Runs the rows beside an imagined first search with four steps for each state. Returns its states at the end. */
 async function schedule(rows: readonly Row[], { facts, options, stride = 50_000 }: Scene = {}) {
   const agenda = new Agenda(model, options ?? {});
   Object.assign(agenda.facts, facts);
-  const pause = agenda.schedule(rows);
-  let [states, result]: [number, CheckResult | undefined] = [0, undefined];
-  while (states < STATES && result === undefined) {
-    states += stride;
-    const counts = { states, steps: 4 * states, depth: 20, unexplored: states / 2 };
-    result = await pause({ counts, engine: OPEN.engine, hasGraph: false, save() {} } as PausedSearch);
+  let [states, isSaved, isLeft] = [0, false, false];
+  async function* search(): Searching {
+    try {
+      while (states < STATES) {
+        states += stride;
+        const counts = { states, steps: 4 * states, depth: 20, unexplored: states / 2 };
+        const save = (): void => {
+          isSaved = true;
+        };
+        yield { counts, engine: OPEN.engine, hasGraph: false, save } as PausedSearch;
+      }
+      return OPEN;
+    } finally {
+      isLeft = true;
+    }
   }
-  await agenda.close();
-  return { states, result, agenda };
+  const first = new FirstSearch(agenda, search());
+  const result = await agenda.run([{ name: "first", task: first, role: "first" }, ...rows]).catch((error) => error);
+  return { states, result, agenda, isSaved, isLeft, hasOwnResult: first.hasOwnResult };
 }
 
 /** A task that never ends by itself. */
@@ -141,7 +152,21 @@ describe("a task", () => {
     const [other, ending] = [busy(), { ...OPEN, status: "fails" } as const];
     const task: Task = { run: (turn) => turn.until(() => turn.first.counts.states >= 1_000_000).then(() => ending) };
     const scheduled = await schedule([other, task].map(finding), { facts: { isEndless: true } });
-    expect(scheduled).toMatchObject({ states: 1_000_000, result: ending });
+    expect(scheduled).toMatchObject({
+      states: 1_000_000,
+      result: ending,
+      isSaved: true,
+      isLeft: true,
+      hasOwnResult: false,
+    });
+    expect(other.isClosed).toBe(true);
+  });
+
+  it("ends all other tasks with its error", async () => {
+    const [other, error] = [busy(), new Error("broken")];
+    const task: Task = { run: () => Promise.reject(error) };
+    const scheduled = await schedule([other, task].map(finding), { facts: { isEndless: true } });
+    expect(scheduled).toMatchObject({ result: error, isSaved: false, isLeft: true });
     expect(other.isClosed).toBe(true);
   });
 

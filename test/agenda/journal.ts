@@ -1,7 +1,7 @@
 import { vi } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import { formatBounds } from "../../src/base/bounds.js";
-import type { InternalOptions, Pause } from "../../src/check/options.js";
+import type { InternalOptions } from "../../src/check/options.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { CheckResult } from "../../src/engine/result.js";
 
@@ -19,22 +19,19 @@ export async function journalOf(model: Outline, states: number, options: Interna
     if (options.seconds !== undefined) steps.further += STEPS_PER_READING;
     return (1000 * (steps.first + steps.further)) / STEPS_PER_SECOND;
   });
-  const watch: Pause = async ({ counts }) => {
+  const onPause: InternalOptions["onPause"] = ({ counts }) => {
     steps.first = counts.steps;
     if (counts.states >= states) interrupt.abort();
-    return undefined;
   };
   const note = (kind: string, result: CheckResult) => lines.push(`${kind}: ${summarise(result)}`);
   const listeners: InternalOptions = {
-    pauses: [watch],
+    onPause,
     onProvisional: (result) => note("provisional", result),
     onInterim: (result) => note("interim", result),
     onGoingOn: (result) => note("going on", result),
-    wrapFurther: (search) => async (searched, own) => {
-      const found = await search(searched, own);
+    onSearchEnd: (own, found) => {
       steps.further += found.counts.steps;
       note(`search of at most ${own.maxStates ?? "all"} states`, found);
-      return found;
     },
   };
   const given = { maySeekBugs: true, signal: interrupt.signal, ...listeners, ...options };

@@ -67,7 +67,7 @@ Next == \\E k \\in 1..17 : noise' = [noise EXCEPT ![k] = 1 - @] /\\ ${next}\n===
 /** Interrupts the check in the first pause after so many steps of its search. */
 function until(steps: number): InternalOptions {
   const interrupt = new AbortController();
-  return { signal: interrupt.signal, pauses: [async ({ counts }) => void (counts.steps > steps && interrupt.abort())] };
+  return { signal: interrupt.signal, onPause: ({ counts }) => counts.steps > steps && interrupt.abort() };
 }
 
 it.each([
@@ -80,7 +80,7 @@ it.each([
   const spy = vi.spyOn(Agenda.prototype, "schedule").mockImplementation(function (this: Agenda, rows) {
     return schedule.call(
       this,
-      rows.filter(({ role }) => role === "watching"),
+      rows.filter(({ role }) => role === "first" || role === "watching"),
     );
   });
   await check(tla(next), { seed: 0, engine: "reference", ...until((2 * SHORT) / WEIGHTS.interpreted) });

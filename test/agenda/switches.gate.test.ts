@@ -27,13 +27,13 @@ async function finderOfCheck(): Promise<string | undefined> {
   vi.spyOn(Agenda.prototype, "schedule").mockImplementation(function (this: Agenda, rows) {
     this.facts.isEndless = true;
     const finding = rows.flatMap((row) => (row.role === "finding" ? { ...row, share: 100 } : []));
-    return schedule.call(this, finding);
+    schedule.call(this, [...rows.filter(({ role }) => role === "first"), ...finding]);
   });
   const interrupt = new AbortController();
   const { claims } = await check(modelOf(`${POST}  invariant Few: got < 5`), {
     seed: 0,
     signal: interrupt.signal,
-    pauses: [async ({ counts }) => void (counts.steps > 100_000 && interrupt.abort())],
+    onPause: ({ counts }) => counts.steps > 100_000 && interrupt.abort(),
   });
   return claims.find(({ status }) => status === "fails")?.finder;
 }

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { checkWith } from "../../src/check/check-once.js";
 import type { CheckOptions, Progress } from "../../src/check/options.js";
 import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";
+import { checkWith } from "../support/check-with.js";
 import { useCountingClock } from "../support/clock.js";
 import { type DrawnModel, engineOf, modelOf } from "../support/engine.js";
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { checkWith } from "../../src/check/check-once.js";
 import type { EngineFactory } from "../../src/engine/engine.js";
 import { check, createStepper, simulate } from "../../src/index.js";
 import { languageOf } from "../../src/languages.js";
+import { checkWith } from "../support/check-with.js";
 import { modelOf } from "../support/spec.js";
 
 /* The interpreter alone needs about a minute for `kept`, so these tests would run out of time. */

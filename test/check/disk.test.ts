@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { checkWith } from "../../src/check/check-once.js";
 import { CompiledSearch } from "../../src/check/compiled-search.js";
 import type { Search } from "../../src/check/search.js";
 import { compile } from "../../src/index.js";
@@ -7,6 +6,7 @@ import { DiskError } from "../../src/search/storage/disk.js";
 import { interpret } from "../../src/steps/engine.js";
 import { compileModel } from "../../src/typed/compiler/compile.js";
 import { programOf } from "../../src/typed/interpreter/semantics/program.js";
+import { checkWith } from "../support/check-with.js";
 
 /* What a search has put on disk, and cannot be read any more when the search is done. */
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { checkWith } from "../../src/check/check-once.js";
 import { compareExpectations } from "../../src/check/expectations.js";
 import type { Expectation } from "../../src/typed/ir/ir.js";
+import { checkWith } from "../support/check-with.js";
 import { type DrawnModel, engineOf, modelOf } from "../support/engine.js";
 
 const span = { start: 0, end: 1 };

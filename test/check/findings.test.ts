@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { checkWith } from "../../src/check/check-once.js";
 import type { CheckOptions } from "../../src/check/options.js";
 import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
+import { checkWith } from "../support/check-with.js";
 import { type DrawnModel, engineOf, modelOf } from "../support/engine.js";
 
 async function findings(drawn: DrawnModel, options: CheckOptions = {}) {

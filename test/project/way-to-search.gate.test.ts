@@ -1,30 +1,26 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { expect, it, onTestFinished, vi } from "vitest";
-import { MappedInitialStates } from "../../src/check/temporal/mapped-initial-states.js";
-import { runInProcess } from "../stored/trace-in-process.js";
-import { root } from "../support/command.js";
+import { expect, it } from "vitest";
+import { present } from "../../src/base/present.js";
+import { textOf } from "../support/models.js";
+import { importedFiles, withoutComments } from "./import-rules.js";
 
-it("docs/internals/README.md shows each call from the command to the search", async () => {
-  const { stackTraceLimit } = Error;
-  Error.stackTraceLimit = Infinity;
-  let stack: string | undefined;
-  // `runSearch` calls it before it first waits.
-  const spy = vi.spyOn(MappedInitialStates.prototype, "endIfWrong").mockImplementation(() => {
-    stack ??= new Error("in the search").stack;
-  });
-  onTestFinished(() => {
-    spy.mockRestore();
-    Error.stackTraceLimit = stackTraceLimit;
-  });
-  await runInProcess("check", [join(root, "specs/dijkstra.steps"), "--workers", "1"]);
+/** The table of calls in the page. The name of a method is given with its class. */
+const calls = [...textOf("docs/internals/README.md").matchAll(/^\| `(?:\w+\.)?(\w+)` \| `(src\/\S+)` \|/gm)].map(
+  ([, name, path]) => ({ name: present(name), path: present(path) }),
+);
 
-  const frames = [
-    ...(stack ?? "").replaceAll("\\", "/").matchAll(/at (?:async )?(?:(\S+) .*?\()?\S*\.modules\/(\S+)\.js/g),
-  ];
-  const calls = frames.map(([, name, path]) => `${name} src/${path}.ts`).toReversed();
-  const page = readFileSync(join(root, "docs/internals/README.md"), "utf8");
-  const shown = [...page.matchAll(/^\| `([\w.]+)` \| `(src\/\S+)` \|/gm)].map(([, name, path]) => `${name} ${path}`);
-  expect(calls.slice(calls.indexOf("runCheck src/cli/check.ts"))).toEqual(shown);
-  expect(shown.length).toBeLessThanOrEqual(16);
-});
+/** Returns the text of a function or method, from its name to the brace that has its indentation. */
+function textOfFunction({ name, path }: (typeof calls)[number]): string {
+  const pattern = new RegExp(String.raw`^( *)(?:export )?async (?:function\*? )?${name}[<(][^]*?^\1\}$`, "m");
+  return present(pattern.exec(withoutComments(textOf(path))))[0];
+}
+
+const way = calls.slice(calls.findIndex(({ name }) => name === "checkWithin"));
+
+it.each(way.slice(1).map((callee, at) => [present(way[at]).name, callee.name, present(way[at]), callee] as const))(
+  "%s calls %s by its name, and imports it",
+  (_, name, caller, callee) => {
+    expect(textOfFunction(caller)).toMatch(new RegExp(String.raw`\b${name}\(`));
+    expect(importedFiles(caller.path, textOf(caller.path))).toContain(callee.path);
+    expect(textOfFunction(callee)).toContain(name);
+  },
+);

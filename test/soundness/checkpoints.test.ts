@@ -1,6 +1,5 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { present } from "../../src/base/present.js";
-import { checkWith } from "../../src/check/check-once.js";
 import { chooseEngine } from "../../src/check/choose-engine.js";
 import type { CheckOptions } from "../../src/check/options.js";
 import type { SearchHead, Snapshot } from "../../src/search/packed/checkpoint.js";
@@ -8,6 +7,7 @@ import { SavedNodes } from "../../src/search/packed/interned-nodes.js";
 import { type CompileOptions, compile } from "../../src/steps/compile.js";
 import { interpret } from "../../src/steps/engine.js";
 import type { Model } from "../../src/steps/model.js";
+import { checkWith } from "../support/check-with.js";
 import { restored, type Saved } from "../support/checkpoints.js";
 import { useSmallBatches } from "../support/small-batches.js";
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { checkWith } from "../../src/check/check-once.js";
 import { chooseEngine } from "../../src/check/choose-engine.js";
 import type { EngineFactory } from "../../src/engine/engine.js";
 import { interpret } from "../../src/steps/engine.js";
 import type { Model } from "../../src/steps/model.js";
 import type { State } from "../../src/typed/interpreter/semantics/frame.js";
+import { checkWith } from "../support/check-with.js";
 import { specOf } from "../support/outcome.js";
 import { modelOf } from "../support/spec.js";
 

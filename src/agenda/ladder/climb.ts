@@ -2,10 +2,11 @@ import type { Axis, Bounds } from "../../base/bounds.js";
 import { present } from "../../base/present.js";
 import { checkClaims } from "../../check/check-claims.js";
 import { searchBeside } from "../../check/further/search-beside.js";
-import type { InternalOptions, Pause } from "../../check/options.js";
+import type { Check, InternalOptions } from "../../check/options.js";
 import { isGranted, isUnrefutedInside } from "../../check/outcome/grant-holds.js";
 import { onlyFailures } from "../../check/outcome/untraced.js";
 import type { Clock } from "../../check/progress.js";
+import type { InPause } from "../../check/running/pauses.js";
 import { selectClaims } from "../../check/select-claims.js";
 import type { Cutting, RisingBounds, RungModel, Rungs, Scout, StampVariant } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
@@ -128,7 +129,7 @@ export class Climb {
     const { options, clock, isBeside } = this.ground;
     const weight = this.variant ? WEIGHTS.renumbered : WEIGHTS.rung;
     let before = this.work;
-    const takeTurns: Pause = async ({ counts }) => {
+    const takeTurns: InPause = async ({ counts }) => {
       this.work = before + workOf(counts, weight);
       await pause();
       return undefined;
@@ -146,18 +147,16 @@ export class Climb {
       why: options.why,
       onDecided: this.variant ? undefined : onlyFailures(options.onDecided),
       ...(maxStates < (options.maxStates ?? Infinity) && { maxStates, continue: false }),
-      pauses: [takeTurns],
       stepsPerTurn: TURN / weight,
     };
     const { onProgress, ...silent } = options;
-    const size = {
-      counts: { states: 0, steps: 0, depth: 0 },
-      engine: { name: "generated", refused: undefined },
-    } as const;
+    const checkInTurns: Check = (model, all) => checkClaims(model, all, takeTurns);
     const search = (more: InternalOptions): Promise<CheckResult> =>
-      searchBeside(checkClaims, written.model, { options: silent, clock, size, isInPause: true }, { ...own, ...more });
+      searchBeside(checkInTurns, written.model, { options: silent, clock, isInPause: true }, { ...own, ...more });
     const mayBeTiny = !this.isSingle && (this.latest?.found.counts.states ?? 0) < TINY / 3;
-    const tiny = mayBeTiny ? await search({ engine: "reference", maxStates: TINY, pauses: [] }) : undefined;
+    const tiny = mayBeTiny
+      ? await search({ engine: "reference", maxStates: TINY, stepsPerTurn: undefined })
+      : undefined;
     if (tiny !== undefined) this.work += workOf(tiny.counts, weight * WEIGHTS.interpreted);
     if (tiny !== undefined && tiny.cut?.kind !== "max-states") return tiny;
     before = this.work + COSTS.compiling;

@@ -1,8 +1,9 @@
 import { checkClaims } from "../../check/check-claims.js";
-import { searchBeside } from "../../check/further/search-beside.js";
-import type { InternalOptions, PausedSearch, SearchSize } from "../../check/options.js";
+import { type Beside, searchBeside } from "../../check/further/search-beside.js";
+import type { Check, InternalOptions } from "../../check/options.js";
 import { claimOf } from "../../check/outcome/claim-outcome.js";
 import type { Clock } from "../../check/progress.js";
+import type { InPause, PausedSearch, SearchSize } from "../../check/running/pauses.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
 import type { Stage, StampVariant } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
@@ -13,7 +14,7 @@ type RealSearch = SearchSize & Pick<PausedSearch, "log">;
 
 /** What one attempt may do. */
 type Allowance = Pick<Stage, "budget" | "effort" | "isProofLast"> &
-  Pick<InternalOptions, "continue" | "seconds" | "signal" | "pauses" | "stepsPerTurn">;
+  Pick<InternalOptions, "continue" | "seconds" | "signal" | "stepsPerTurn"> & { readonly inPause?: InPause };
 
 /** For each state of a budget. A deep and narrow search has a collection or another number that grows. */
 const PER_STATE = { steps: 16, depth: 1 / 4 };
@@ -72,7 +73,7 @@ export class Attempts {
     trial: Trial,
     variant: StampVariant | undefined,
     size: RealSearch,
-    { budget, effort, isProofLast, ...own }: Allowance,
+    { budget, effort, isProofLast, inPause, ...own }: Allowance,
   ): Promise<Renumbered | undefined> {
     const { model, options } = this;
     const { name } = trial.row;
@@ -82,8 +83,10 @@ export class Attempts {
       const maxSteps = PER_STATE.steps * budget;
       // The gaps count when the verdicts are joined.
       const searched = variant.model.misreadings ? { ...variant.model, misreadings: [] } : variant.model;
+      const check: Check = (each, all) => checkClaims(each, all, inPause);
       const search = () =>
-        this.#searchBeside(searched, size, {
+        searchBeside(check, searched, this.#besideOf(size), {
+          ...ofVariant(size),
           claims: variant.claims.map((claim) => claimOf(claim, model).name),
           ...own,
           reduce: false,
@@ -114,14 +117,16 @@ export class Attempts {
     const { engine, why } = this.options;
     const needsTrial = size.engine.refused !== undefined;
     const own = { engine, why, maxStates, needsTrial, isTemporalOnlyIfComplete: !needsTraces };
-    return this.#searchBeside(this.model, size, own);
+    return searchBeside(checkClaims, this.model, this.#besideOf(size), { ...ofVariant(size), ...own });
   }
 
-  #searchBeside(model: Outline, size: SearchSize, own: InternalOptions): Promise<CheckResult> {
-    const { clock, options } = this;
-    const beside = { options, clock, size, activity: "checking with renumbering", isInPause: true };
-    return searchBeside(checkClaims, model, beside, { engine: size.engine.name, workers: 1, isVariant: true, ...own });
+  #besideOf(size: SearchSize): Beside {
+    return { options: this.options, clock: this.clock, size, activity: "checking with renumbering", isInPause: true };
   }
+}
+
+function ofVariant({ engine }: SearchSize): InternalOptions {
+  return { engine: engine.name, workers: 1, isVariant: true };
 }
 
 /** Too many steps stop a search as a time limit does. But more time would not help. */

@@ -1,4 +1,4 @@
-import type { Pause } from "../../check/options.js";
+import type { InPause } from "../../check/running/pauses.js";
 import type { Stage } from "../../engine/language.js";
 import type { CheckResult } from "../../engine/result.js";
 import type { Task, Turn } from "../task.js";
@@ -58,7 +58,7 @@ async function attempt(trial: Trial, stage: Stage, attempts: Attempts, turn: Tur
   const { facts, signal } = turn;
   const weight = trial.row.name === "covering" ? WEIGHTS.covering : WEIGHTS.renumbered;
   let counted = Infinity;
-  const takeTurns: Pause = async ({ counts }) => {
+  const takeTurns: InPause = async ({ counts }) => {
     const work = workOf(counts, weight);
     // The finer variant starts from 0 again.
     const added = work > counted ? work - counted : work + COSTS.compiling;
@@ -70,7 +70,7 @@ async function attempt(trial: Trial, stage: Stage, attempts: Attempts, turn: Tur
   };
   // A checkpoint has no states of a variant. So in a resumed check with a time limit, an attempt may take all of it.
   const isSlice = options.from !== undefined && options.seconds !== undefined;
-  const inTurns = isSlice ? {} : { pauses: [takeTurns], stepsPerTurn: TURN / weight };
+  const inTurns = isSlice ? {} : { inPause: takeTurns, stepsPerTurn: TURN / weight };
   const own = { ...limits, ...inTurns, signal, continue: options.continue, seconds: clock.secondsLeft() };
   trial.last = await attempts.searchVariant(trial, turn.first, own);
   facts.isDeciding = false;

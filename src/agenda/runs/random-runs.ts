@@ -95,10 +95,10 @@ export class RandomRuns implements Task {
     await turn.spend(await this.#agenda.time(RUNS, () => this.#takeBatch(turn, this.#mixed)));
   }
 
-  /** Returns a result without verdicts, with the counts of the first search. */
-  open({ first: { counts } }: Turn): CheckResult {
-    const { model, options, clock } = this.#agenda;
-    const { states, steps, depth, unexplored: queue } = counts;
+  /** Returns a result without verdicts, with the counts of the first search if there is one. */
+  open(): CheckResult {
+    const { model, options, clock, first } = this.#agenda;
+    const { states = 0, steps = 0, depth = 0, unexplored: queue = 0 } = first?.counts ?? {};
     const seconds = clock.totalSeconds();
     return undecidedResult(model, options.claims, { kind: "interrupted" }, seconds, {
       states,
@@ -118,7 +118,7 @@ export class RandomRuns implements Task {
     // A resumed check has other seeds.
     const key = isFirst ? 1 : series.batches + (options.from?.head.search.counts.states ?? 0);
     const batch = { key, work: isFirst ? BATCH : Math.min(BATCH, (2 * TURN) / weight), done: 0 };
-    const paused = { ...this.open(turn), walks: this.#walks };
+    const paused = { ...this.open(), walks: this.#walks };
     const inherited = optionsBeside({ options, clock, size: paused, isInPause: true }, { continue: undefined });
     const onDecided = onlyFailures(options.onDecided);
     const own = { ...inherited, claims: this.#claims, batch, isCalm, walkers, onDecided };

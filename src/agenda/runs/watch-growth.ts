@@ -1,4 +1,5 @@
-import { isLimited, type PausedSearch } from "../../check/options.js";
+import { isLimited } from "../../check/options.js";
+import type { PausedSearch } from "../../check/running/pauses.js";
 import { type Datum, partsOf } from "../../engine/datum.js";
 import { withRemarks } from "../../engine/remark.js";
 import { inTimeSlices, isExhaustion } from "../../engine/time-slices.js";
@@ -58,8 +59,7 @@ export function watchGrowth({ model, options }: Agenda, runs: RandomRuns): Task 
       if (facts.hasFailure) continue;
       const notes = turn.first.findGrowth();
       await runs.takeSurvey(turn);
-      if (!facts.hasFailure && !turn.signal.aborted)
-        onInterim?.(turn.report(withRemarks(runs.open(turn), notes)), model);
+      if (!facts.hasFailure && !turn.signal.aborted) onInterim?.(turn.report(withRemarks(runs.open(), notes)), model);
     }
   };
   return { run };

@@ -1,15 +1,16 @@
 import type { Cut } from "../../engine/cut.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
-import type { Check, CheckOptions, InternalOptions, SearchSize } from "../options.js";
+import type { Check, CheckOptions, InternalOptions } from "../options.js";
 import { type Clock, withTimeLimit } from "../progress.js";
+import type { SearchSize } from "../running/pauses.js";
 
 /** The check to which a further search belongs. */
 export interface Beside {
   readonly options: InternalOptions;
   readonly clock: Clock;
-  /** The first search. The progress keeps showing its counts. */
-  readonly size: SearchSize;
+  /** The first search, if there is one. The progress keeps showing its counts. */
+  readonly size?: SearchSize;
   /** Replaces the activities of the further search in the progress. */
   readonly activity?: string;
   /** True if the first search may still hold its threads, its disk and the guard of its memory. */
@@ -36,8 +37,11 @@ export async function searchBeside(
   beside: Beside,
   own: InternalOptions,
 ): Promise<CheckResult> {
-  const { wrapFurther, seconds } = beside.options;
-  const found = await (wrapFurther?.(check) ?? check)(model, optionsBeside(beside, own));
+  const { onSearchBegin, onSearchEnd, seconds } = beside.options;
+  const options = optionsBeside(beside, own);
+  onSearchBegin?.(options);
+  const found = await check(model, options);
+  onSearchEnd?.(options, found);
   return withTimeLimit(found, seconds);
 }
 
@@ -47,9 +51,10 @@ export function optionsBeside(
   own: InternalOptions,
 ): InternalOptions {
   const names = isInPause ? KEPT : [...KEPT, ...KEPT_AFTER_SEARCH];
-  const { states, steps, depth } = size.counts;
+  const { states, steps, depth } = size?.counts ?? { states: 0, steps: 0, depth: 0 };
   return {
     ...Object.fromEntries(names.map((name) => [name, options[name]])),
+    memory: options.memory ?? options.remote?.localMemory,
     seconds: clock.secondsLeft(),
     ...own,
     onProgress: (now) => {

@@ -1,4 +1,3 @@
-import { asUnsupported } from "../../engine/abi/unsupported.js";
 import type { Outline } from "../../engine/outline.js";
 import { listRemarks } from "../../engine/remark.js";
 import { fromReleased, type ReleasedCheck, toReleasedCheck } from "../../engine/remarks/released-fields.js";
@@ -6,15 +5,16 @@ import type { CheckResult } from "../../engine/result.js";
 import { engineFactoryOf } from "../../languages.js";
 import type { Checkpoint, CheckpointWriter, EarlierSearch } from "../../search/packed/checkpoint.js";
 import { specChecksum } from "../../search/packed/snapshot.js";
-import type { Check, InternalOptions } from "../options.js";
+import type { InternalOptions } from "../options.js";
 import { isResumable } from "../outcome/unfinished.js";
 import { type Clock, startClock } from "../progress.js";
 import { selectClaims } from "../select-claims.js";
-import { isReplacement } from "./pauses.js";
 
 /*
  * The results of the searches of one check, by their names. A checkpoint holds them beside the search that runs. A
  * resumed check requests the same searches again: it gets these results, and then continues that search.
+ *
+ *   log.lookUp(options) ?? log.record(options, await search({ ...options, ...log.savingOf(options) }))
  */
 
 interface Entry extends Pick<EarlierSearch, "name" | "isFinal"> {
@@ -56,21 +56,29 @@ export class SearchLog {
     return this.#entries.has(name);
   }
 
-  /** Returns the result of the search `options.searchName`. */
-  async run(check: Check, model: Outline, options: InternalOptions): Promise<CheckResult> {
-    const { searchName: name = FIRST, isPreview, seconds = Infinity, maxSteps = Infinity } = options;
-    const known = this.#entries.get(name);
+  /** Returns the result of the search `searchName`, unless it has to run. */
+  lookUp({ searchName = FIRST, isPreview, seconds = Infinity }: InternalOptions): CheckResult | undefined {
+    const known = this.#entries.get(searchName);
     if (known?.isFinal) return { ...known.result, seconds: this.#clock.totalSeconds() };
     const isUnsaved = isPreview || this.#isSuspended;
-    if (known && isUnsaved && seconds <= PREVIEW_GROWTH * known.result.seconds) return known.result;
+    return known && isUnsaved && seconds <= PREVIEW_GROWTH * known.result.seconds ? known.result : undefined;
+  }
 
-    const saving = isUnsaved ? undefined : this.#savingOf(name);
-    const result = await check(model, { ...options, ...saving }).catch((error: unknown) => {
-      if (name === FIRST || saving?.keeper === undefined || asUnsupported(error) === undefined) throw error;
-      // The reference interpreter has no snapshots.
-      return check(model, options);
-    });
-    if (isReplacement(result)) return result;
+  /** Returns where that search saves its checkpoints, and the one that it continues. */
+  savingOf({ searchName = FIRST, isPreview }: InternalOptions): Pick<InternalOptions, "keeper" | "from"> {
+    if (isPreview || this.#isSuspended) return {};
+    const { keeper, from } = this.#options;
+    const isResumed = from !== undefined && searchName === (from.head.log?.running ?? FIRST);
+    return {
+      keeper: keeper && this.#keeperOf(searchName, keeper, isResumed),
+      from: isResumed ? withoutLog(from) : undefined,
+    };
+  }
+
+  /** Keeps the result of that search. Returns it, or that of an earlier attempt which got further. */
+  record(options: InternalOptions, result: CheckResult): CheckResult {
+    const { searchName: name = FIRST, isPreview, maxSteps = Infinity } = options;
+    const known = this.#entries.get(name);
     // A preview has a smaller budget.
     const isFinal = isPreview
       ? !result.cut && !isResumable(result)
@@ -91,15 +99,6 @@ export class SearchLog {
     const isFinal = !isResumable(result);
     if (isFinal || result.cut?.kind === "time") this.#entries.set(name, { name, result, isFinal });
     return result;
-  }
-
-  #savingOf(name: string): Pick<InternalOptions, "keeper" | "from"> {
-    const { keeper, from } = this.#options;
-    const isResumed = from !== undefined && name === (from.head.log?.running ?? FIRST);
-    return {
-      keeper: keeper && this.#keeperOf(name, keeper, isResumed),
-      from: isResumed ? withoutLog(from) : undefined,
-    };
   }
 
   #keeperOf(running: string, keeper: CheckpointWriter, isResumed: boolean): CheckpointWriter {

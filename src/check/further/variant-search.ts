@@ -2,10 +2,11 @@ import { isStackOverflow } from "../../base/limits.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
 import type { Amendment, CheckVariant, Question } from "../../engine/remarks/doubt.js";
 import type { CheckResult } from "../../engine/result.js";
-import type { Check, InternalOptions, SearchSize } from "../options.js";
+import type { Check, InternalOptions } from "../options.js";
 import { isGranted } from "../outcome/grant-holds.js";
 import { withSmallStack, withUnfinished } from "../outcome/unfinished.js";
 import { type Clock, startClock } from "../progress.js";
+import type { SearchSize } from "../running/pauses.js";
 import { COPIES, GRACE } from "./budgets.js";
 import { isCutByCaller, searchBeside } from "./search-beside.js";
 

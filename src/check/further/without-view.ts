@@ -4,11 +4,11 @@ import { listRemarks, needsAllStates, remarkOn, withoutRemarks, withRemarks } fr
 import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { checkClaims } from "../check-claims.js";
-import type { InternalOptions, PausedSearch } from "../options.js";
+import type { Check, InternalOptions } from "../options.js";
 import { listUnrefuted, withUnfinished } from "../outcome/unfinished.js";
 import { onlyFailures } from "../outcome/untraced.js";
 import type { Clock } from "../progress.js";
-import { isReplacement, withoutMark } from "./pauses.js";
+import type { PausedSearch } from "../running/pauses.js";
 import { isCutByCaller, searchBeside } from "./search-beside.js";
 
 /*
@@ -37,7 +37,9 @@ export async function searchWithoutView(
   await options.reclaimMemory?.();
   const unviewed = present(language.apart?.(model));
   const beside = { options, clock, size: first, activity: "searching without the view" };
-  const found = await searchBeside(checkClaims, unviewed, beside, {
+  const checkWhileSmall: Check = (each, own) =>
+    checkClaims(each, own, async (paused) => endIfStatesGrow(paused, first));
+  const found = await searchBeside(checkWhileSmall, unviewed, beside, {
     searchName: "without view",
     why: options.why,
     onDecided: onlyFailures(options.onDecided),
@@ -45,8 +47,7 @@ export async function searchWithoutView(
     // The look at a partial graph has a limit of time, not of work.
     isTemporalAtEnd: true,
     stepsPerTurn: STEPS_PER_LOOK,
-    pauses: [async (search) => endIfStatesGrow(search, first)],
-  }).then((each) => (isReplacement(each) ? withoutMark(each) : each));
+  });
   const isComplete = found.exact && found.cut === undefined;
   const joined = isComplete ? withVerdictsOf(found, first) : withFailuresOf(found, first);
   const message = `the \`VIEW\` ${view.name} is not exact, and a search without it ${describeOutcome(found)}`;

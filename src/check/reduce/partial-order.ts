@@ -3,7 +3,6 @@ import { replaceRemarks } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult, FaultResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { locationOf } from "../../search/verdicts.js";
-import { isReplacement } from "../further/pauses.js";
 import type { InternalOptions, Progress } from "../options.js";
 import { withoutRemarksOn, withoutRemarksOnAllStates } from "../outcome/carry-remarks.js";
 import { isGranted } from "../outcome/grant-holds.js";
@@ -16,59 +15,65 @@ import { reduceModel } from "./reduce.js";
 /*
  * A check that leaves out orders of steps takes several searches. A result is dropped if its cycle proviso fails. Its
  * traces can be longer than they need be, so a search of all orders then looks for the shortest ones.
+ *
+ * This file only plans. It yields the options of each search, and gets its result: `const found = yield { reduced }`.
  */
 
 /** The most states of a search of all orders, by engine. Either takes a second or two. */
 const MAX_STATES = { generated: 500_000, reference: 10_000 };
 
-type Check = (options: InternalOptions) => Promise<CheckResult>;
+type Plan<Result = CheckResult> = Generator<InternalOptions, Result, CheckResult>;
+
+/** Requests a search with some other options. */
+type Check = (changes: InternalOptions) => Plan;
 
 /** Returns the results of `Language.partialOrders`, if the options request and allow them. */
 export function partialOrdersOf(model: Outline, options: InternalOptions): readonly Outline[] {
   const { partialOrders } = languageOf(model);
   // These need the real depths, all branches of a state, or a single search.
   const isExcluded =
-    options.why || (options.maxDepth ?? options.induct ?? options.keeper ?? options.from) !== undefined;
+    options.why ||
+    (options.maxDepth ?? options.induct ?? options.keeper ?? options.from ?? options.remote) !== undefined;
   if (partialOrders === undefined || isExcluded) return [];
   const { model: searched, used } = reduceModel(model, options);
   return used ? partialOrders(searched, selectClaims(model, options.claims), options.symmetry !== false) : [];
 }
 
-/** Checks the first of the models whose proviso holds, or else all orders. */
-export async function checkPartialOrders(
-  models: readonly Outline[],
-  options: InternalOptions,
-  check: Check,
-): Promise<CheckResult> {
+/** Plans the searches of a model. Without partial orders, that is a single one. */
+export function* planSearches(model: Outline, options: InternalOptions): Plan {
+  const models = partialOrdersOf(model, options);
+  if (models.length === 0) return yield options;
   const clock = startClock(options);
   const profiles = new WeakMap<CheckResult["counts"], Profile>();
-  const checkNext: Check = async (changes) => {
+  const checkNext: Check = function* (changes) {
     const seconds = clock.secondsLeft();
     const measured: Profile[] = [];
     const onProfile = options.onProfile && ((profile: Profile) => measured.push(profile));
     const extra = changes.maxStates !== undefined && { activity: "looking for short traces in all orders of steps" };
     const onProgress = (now: Progress) => options.onProgress?.({ ...now, ...extra, seconds: clock.elapsed() });
     const onDecided = onlyFailures(options.onDecided);
-    const result = await check({ ...options, seconds, onProfile, onProgress, onDecided, ...changes });
+    const result = yield { ...options, seconds, onProfile, onProgress, onDecided, ...changes };
     for (const profile of measured) profiles.set(result.counts, profile);
     return result;
   };
-  const result = await firstValid(models, options, checkNext);
+  const result = yield* firstValid(models, options, checkNext);
   const profile = profiles.get(result.counts);
   if (profile !== undefined) options.onProfile?.(profile);
   return { ...withTimeLimit(result, options.seconds), seconds: clock.elapsed() };
 }
 
-async function firstValid(models: readonly Outline[], options: InternalOptions, check: Check): Promise<CheckResult> {
+/** Checks the first of the models whose proviso holds, or else all orders. */
+function* firstValid(models: readonly Outline[], options: InternalOptions, check: Check): Plan {
   for (const reduced of models) {
-    const found = await check({ reduced });
-    if (isReplacement(found)) return found;
+    const found = yield* check({ reduced });
     const result = reduced.claims.at(-1)?.isProviso ? withoutProviso(found) : found;
     options.collectGarbage?.();
     if (result === undefined) continue;
-    return (await findPostponedViolation(result, options, check)) ?? withShortestTraces(result, options, check);
+    return (
+      (yield* findPostponedViolation(result, options, check)) ?? (yield* withShortestTraces(result, options, check))
+    );
   }
-  return check({});
+  return yield* check({});
 }
 
 /** Returns undefined if the search may have ignored a process. */
@@ -105,19 +110,22 @@ function maxStatesAfter({ engine }: CheckResult, options: InternalOptions): numb
 }
 
 /** A search that ran out of room may never have turned to a process whose first step is a violation. */
-async function findPostponedViolation(result: CheckResult, options: InternalOptions, check: Check) {
+function* findPostponedViolation(
+  result: CheckResult,
+  options: InternalOptions,
+  check: Check,
+): Plan<CheckResult | undefined> {
   const { status, cut } = result;
   if (status === "fails" || cut === undefined || cut.kind === "time" || cut.kind === "interrupted") return undefined;
-  const full = await check({ maxStates: maxStatesAfter(result, options) });
-  return full.status === "fails" || isReplacement(full) ? full : undefined;
+  const full = yield* check({ maxStates: maxStatesAfter(result, options) });
+  return full.status === "fails" ? full : undefined;
 }
 
-async function withShortestTraces(result: CheckResult, options: InternalOptions, check: Check): Promise<CheckResult> {
+function* withShortestTraces(result: CheckResult, options: InternalOptions, check: Check): Plan {
   const traced = [...result.claims, ...result.faults].filter(({ trace }) => (trace?.states.length ?? 0) > 1);
   if (traced.length === 0) return result;
   const maxDepth = 1 + Math.max(...traced.map(({ trace }) => trace?.states.length ?? 0));
-  const full = await check({ maxDepth, maxStates: maxStatesAfter(result, options) });
-  if (isReplacement(full)) return full;
+  const full = yield* check({ maxDepth, maxStates: maxStatesAfter(result, options) });
   // The nearest violation may be one of another claim.
   if (!result.exact && full.cut === undefined) return full;
   const claims = result.claims.map(

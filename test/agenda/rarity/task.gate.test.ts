@@ -2,7 +2,9 @@ import { afterEach, expect, it, vi } from "vitest";
 import { Agenda } from "../../../src/agenda/agenda.js";
 import { check } from "../../../src/agenda/check.js";
 import { RaritySearch } from "../../../src/agenda/rarity/rarity-search.js";
-import { SHORT } from "../../../src/agenda/work.js";
+import type { Task, Turn } from "../../../src/agenda/task.js";
+import { SHORT, WEIGHTS } from "../../../src/agenda/work.js";
+import { present } from "../../../src/base/present.js";
 import type { InternalOptions } from "../../../src/check/options.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { CheckResult } from "../../../src/engine/result.js";
@@ -13,6 +15,12 @@ const FINDER = "the search by rarity";
 
 afterEach(() => vi.restoreAllMocks());
 
+/** Adds the work of 100,000 steps to the first turn. */
+function withHeadStart(first: Task): Task {
+  const extra = [100_000 * WEIGHTS.evaluated];
+  return { run: (turn) => first.run({ spend: (work) => turn.spend(work + (extra.pop() ?? 0)) } as Turn) };
+}
+
 /** Makes the search by rarity the only search for bugs, and lets it finish in the first pause. */
 async function checkWithRarity(model: Outline, options: InternalOptions = {}, isEndless = false) {
   const { schedule } = Agenda.prototype;
@@ -20,11 +28,11 @@ async function checkWithRarity(model: Outline, options: InternalOptions = {}, is
   const scheduled = vi.spyOn(Agenda.prototype, "schedule").mockImplementation(function (this: Agenda, rows) {
     this.work.first = 100 * SHORT;
     Object.assign(this.facts, { seemsEndless: true, isEndless });
-    const pause = schedule.call(
+    const kept = rows.filter(({ name, role }) => role === "first" || name === FINDER || name === "seeking an end");
+    schedule.call(
       this,
-      rows.filter(({ name }) => name === FINDER || name === "seeking an end"),
+      kept.map((row) => (row.role === "first" ? { ...row, task: withHeadStart(present(row.task)) } : row)),
     );
-    return (first) => pause({ ...first, counts: { ...first.counts, steps: first.counts.steps + 100_000 } });
   });
   const advance = vi.spyOn(RaritySearch.prototype, "advance");
   const found = vi.spyOn(Agenda.prototype, "found");
@@ -43,7 +51,7 @@ function until(states: number): InternalOptions {
   const interrupt = new AbortController();
   return {
     signal: interrupt.signal,
-    pauses: [async ({ counts }) => void (counts.states > states && interrupt.abort())],
+    onPause: ({ counts }) => counts.states > states && interrupt.abort(),
   };
 }
 

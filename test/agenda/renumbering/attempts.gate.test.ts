@@ -21,18 +21,12 @@ async function listBudgets(text: string) {
     signal: controller.signal,
     isTemporalAtEnd: true,
     isTemporalOnlyIfComplete: true,
-    pauses: [
-      async ({ counts }) => {
-        // This pause precedes that of renumbering, which gets one more turn.
-        if (isBeyond) controller.abort();
-        isBeyond = counts.states > 100_000;
-        return undefined;
-      },
-    ],
-    wrapFurther: (search) => (model, own) => {
-      budgets.push(own.maxStates);
-      return search(model, own);
+    onPause: ({ counts }) => {
+      // This precedes the round in which renumbering gets one more turn.
+      if (isBeyond) controller.abort();
+      isBeyond = counts.states > 100_000;
     },
+    onSearchBegin: (own) => budgets.push(own.maxStates),
   };
   await check(modelOf(text), options);
   return budgets;
@@ -60,7 +54,7 @@ it("separate reads change no count", async () => {
 it.each([undefined, 1e6])("a search with a monitor keeps the pauses of its caller: %s s", async (seconds) => {
   useCountingClock(10);
   let pauses = 0;
-  const options: InternalOptions = { seconds, maxStates: 5000, pauses: [async () => void pauses++] };
-  await checkClaims(modelOf(textOf("specs/applied_twice.steps")), options);
+  const options: InternalOptions = { seconds, maxStates: 5000, stepsPerTurn: "rising" };
+  await checkClaims(modelOf(textOf("specs/applied_twice.steps")), options, async () => void pauses++);
   expect(pauses).toBeGreaterThan(0);
 });

@@ -228,9 +228,8 @@ it.each(["spin", "undone"])("the doubt of %s survives a stop in each search", as
     let begun = 0;
     const options: InternalOptions = {
       signal: controller.signal,
-      wrapFurther: (further) => (model, own) => {
+      onSearchBegin: () => {
         if (++begun === search) controller.abort();
-        return further(model, own);
       },
     };
     const result = await check(specNamed(name), options);

@@ -71,9 +71,8 @@ test("a check that is stopped in the finer variant is unfinished", async () => {
   const options: InternalOptions = {
     workers: 1,
     signal: stop.signal,
-    wrapFurther: (search) => (variant, own) => {
+    onSearchBegin: (own) => {
       if (own.examinesFairness && ++variants === 2) stop.abort();
-      return search(variant, own);
     },
   };
   const result = await check(modelOf(BATCHES + BOUND), options);

@@ -1,18 +1,21 @@
 import { expect, it } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import type { Replacement } from "../../../src/check/further/pauses.js";
-import { checkPartialOrders } from "../../../src/check/reduce/partial-order.js";
+import { checkClaims } from "../../../src/check/check-claims.js";
+import { undecidedResult } from "../../../src/check/undecided-result.js";
 import { modelOf } from "../../support/spec.js";
 
-const counter = (claim: string) => modelOf(`spec Count  var n: int = 0  action Up { n += 1 }  ${claim}`);
+const TALK = `spec Talk  channel mail: 1..3 of 0..1, fifo  var heard: 1..3 -> 0..9 = [_: 0]
+  process Speaker(p in 1..3) { say: send 0 to mail[p]  wait: receive m from mail[p]  heard[p] := min(heard[p] + 1, 9)  goto say }`;
 
 it.each([
-  ["a postponed violation", "invariant Natural: n >= 0"],
-  ["shorter traces", "invariant Small: n < 3"],
-])("passes on the result of a pause in the search for %s", async (_, claim) => {
-  const model = counter(claim);
-  const reduced = await check(model, { maxStates: 10 });
-  const paused: Replacement = { ...(await check(model, { maxStates: 2 })), isFromPause: true };
-  const result = await checkPartialOrders([model], {}, async (options) => (options.reduced ? reduced : paused));
-  expect(result).toMatchObject({ isFromPause: true, counts: paused.counts });
+  ["a postponed violation", "invariant Any: true", 300],
+  ["shorter traces", "invariant Few: heard[1] + heard[2] + heard[3] < 20", undefined],
+])("the result of a pause ends the search for %s", async (_, claim, maxStates) => {
+  const model = modelOf(`${TALK}\n${claim}`);
+  const ending = undecidedResult(model, undefined, { kind: "interrupted" }, 0);
+  // Each search has counters of its own.
+  const searches = new Set<object>();
+  const result = await checkClaims(model, { reduce: true, maxStates, stepsPerTurn: 10 }, async ({ counts }) =>
+    searches.add(counts).size === 2 ? ending : undefined,
+  );
+  expect(result).toBe(ending);
 });

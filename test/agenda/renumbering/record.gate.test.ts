@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import type { InternalOptions, Pause } from "../../../src/check/options.js";
+import type { InternalOptions } from "../../../src/check/options.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { describeAttempt, describeResuming } from "../../../src/report/remarks/renumbering.js";
@@ -42,11 +42,10 @@ const BAKERY = textOf("bench/models/renumbering/as_printed.steps").replace("N = 
 /** Ends the search as a time limit does, after the pause with the first attempt. */
 function checkOneAttempt(text: string): Promise<CheckResult> {
   let limit = Infinity;
-  const notePause: Pause = async ({ counts }) => {
+  const onPause: InternalOptions["onPause"] = ({ counts }) => {
     if (counts.states >= 10_000) limit = Math.min(limit, counts.states);
-    return undefined;
   };
-  const options: InternalOptions = { seconds: 1000, pauses: [notePause], mustYield: (states) => states > limit };
+  const options: InternalOptions = { seconds: 1000, onPause, mustYield: (states) => states > limit };
   return check(modelOf(text), options);
 }
 

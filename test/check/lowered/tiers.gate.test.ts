@@ -3,8 +3,9 @@ import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
 import { isAttemptDue, loweringBudget } from "../../../src/check/lowered/budget.js";
 import { Pace } from "../../../src/check/lowered/pace.js";
-import type { CheckOptions, InternalOptions, PausedSearch } from "../../../src/check/options.js";
+import type { CheckOptions, InternalOptions } from "../../../src/check/options.js";
 import type { Profile } from "../../../src/check/outcome/profile.js";
+import type { PausedSearch } from "../../../src/check/running/pauses.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
 import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import type { SearchCounters } from "../../../src/engine/search-counters.js";
@@ -163,9 +164,8 @@ describe("the order of the engines", () => {
   test("does not move the pauses", async () => {
     const listPauses = async () => {
       const seen: number[][] = [];
-      const note = async ({ counts }: PausedSearch): Promise<undefined> =>
-        void seen.push([counts.states, counts.steps]);
-      const options: InternalOptions = { pauses: [note], stepsPerTurn: 30 };
+      const onPause = ({ counts }: PausedSearch) => seen.push([counts.states, counts.steps]);
+      const options: InternalOptions = { onPause, stepsPerTurn: 30 };
       await check(modelOf(letters(), OPEN), options);
       return seen;
     };
@@ -203,7 +203,7 @@ test("the first search does not wait at a pause for lowered code that examines i
   vi.spyOn(Pace.prototype, "cost", "get").mockImplementation(function (this: Pace) {
     return isThird(this) ? 1 : 2;
   });
-  const options: InternalOptions = { pauses: [async () => undefined], stepsPerTurn: Infinity };
+  const options: InternalOptions = { stepsPerTurn: Infinity };
   const result = await check(modelOf(body, `${OPEN} PROPERTY Live`), options);
   expect(written).toEqual(["interned"]);
   expect(result).toMatchObject({ status: "holds", counts: { states: 139_999 } });
@@ -238,10 +238,10 @@ describe("interned code", () => {
 
   test("is not kept by a pause once it is discarded", async () => {
     let kept: PausedSearch | undefined;
-    const keep = async (paused: PausedSearch): Promise<undefined> => {
+    const onPause = (paused: PausedSearch): void => {
       if (paused.engine.isLowered) kept = paused;
     };
-    const options: InternalOptions = { pauses: [keep], stepsPerTurn: 20 };
+    const options: InternalOptions = { onPause, stepsPerTurn: 20 };
     await check(modelOf(letters("n * 50000000 > 0"), OPEN), options);
     expect(present(kept).result().engine.isLowered).toBeUndefined();
   });

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { checkWith } from "../../../src/check/check-once.js";
 import type { CheckOptions } from "../../../src/check/options.js";
 import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import { type CheckResult, check as checkModel, compile } from "../../../src/index.js";
+import { checkWith } from "../../support/check-with.js";
 import { type DrawnModel, engineOf, modelOf } from "../../support/engine.js";
 import { sameResults } from "../../support/same-results.js";
 import { modelOf as modelOfText } from "../../support/spec.js";

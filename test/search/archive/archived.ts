@@ -1,9 +1,9 @@
-import { checkWith } from "../../../src/check/check-once.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import type { CheckOptions } from "../../../src/check/options.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { languageOf } from "../../../src/languages.js";
 import type { PackedOptions } from "../../../src/search/packed/options.js";
+import { checkWith } from "../../support/check-with.js";
 import { Shelf } from "../../support/shelf.js";
 
 /** Checks a model whose values are dropped after the batch `first`, and then after every `period` batches. */

@@ -1,7 +1,6 @@
 import { describe, expect, test, vi } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { checkWith } from "../../../src/check/check-once.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import type { CheckOptions, Progress } from "../../../src/check/options.js";
 import type { Outline } from "../../../src/engine/outline.js";
@@ -11,6 +10,7 @@ import { formatReport } from "../../../src/index.js";
 import { languageOf } from "../../../src/languages.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import type { PackedOptions } from "../../../src/search/packed/options.js";
+import { checkWith } from "../../support/check-with.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { Shelf } from "../../support/shelf.js";
 import { useSmallBatches } from "../../support/small-batches.js";

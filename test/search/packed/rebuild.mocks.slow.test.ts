@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { checkWith } from "../../../src/check/check-once.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { monitoredModel } from "../../../src/check/monitor/monitored.js";
 import type { CheckOptions } from "../../../src/check/options.js";
@@ -12,6 +11,7 @@ import type { Layout } from "../../../src/typed/compiler/layout/state-layout.js"
 import * as stateLayout from "../../../src/typed/compiler/layout/state-layout.js";
 import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
 import type { Program } from "../../../src/typed/program/program.js";
+import { checkWith } from "../../support/check-with.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { projectFiles } from "../../support/files.js";
 import { compileSpec } from "../../support/models.js";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { checkWith } from "../../../src/check/check-once.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
+import { checkWith } from "../../support/check-with.js";
 import { type DrawnModel, engineOf, modelOf } from "../../support/engine.js";
 import type { Branch } from "../../support/graph.js";
 import { counters, packed, SHORT, searched } from "../../support/packed.js";

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { checkWith } from "../../../src/check/check-once.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { monitoredModel } from "../../../src/check/monitor/monitored.js";
 import type { CheckOptions } from "../../../src/check/options.js";
@@ -12,6 +11,7 @@ import { interpret } from "../../../src/steps/engine.js";
 import type { Model } from "../../../src/steps/model.js";
 import { compileModel } from "../../../src/typed/compiler/compile.js";
 import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
+import { checkWith } from "../../support/check-with.js";
 import { projectFiles } from "../../support/files.js";
 import { compileSpec } from "../../support/models.js";
 import { counters, searched } from "../../support/packed.js";

@@ -1,6 +1,5 @@
 import { closeSync, openSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
-import { checkWith } from "../../../src/check/check-once.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import type { CheckOptions } from "../../../src/check/options.js";
 import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
@@ -15,6 +14,7 @@ import { interpret } from "../../../src/steps/engine.js";
 import type { Model } from "../../../src/steps/model.js";
 import { compileModel } from "../../../src/typed/compiler/compile.js";
 import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
+import { checkWith } from "../../support/check-with.js";
 import { counters, searched } from "../../support/packed.js";
 import { Shelf } from "../../support/shelf.js";
 import { modelOf } from "../../support/spec.js";

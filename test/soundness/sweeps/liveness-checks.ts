@@ -1,5 +1,4 @@
 import { present } from "../../../src/base/present.js";
-import { checkWith } from "../../../src/check/check-once.js";
 import { chooseEngine } from "../../../src/check/choose-engine.js";
 import type { CheckOptions } from "../../../src/check/options.js";
 import type { StartedSearch } from "../../../src/check/search.js";
@@ -12,6 +11,7 @@ import type { NamedGroups } from "../../../src/liveness/fairness.js";
 import type { PredicateTable } from "../../../src/liveness/product.js";
 import type { Graph } from "../../../src/liveness/state-graph.js";
 import { resultOf } from "../../liveness/graphs.js";
+import { checkWith } from "../../support/check-with.js";
 import { type Claim, range, type Step, type System, verdictAlong } from "./liveness-oracle.js";
 
 /* Runs whole checks for the sweeps of liveness. */

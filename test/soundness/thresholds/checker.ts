@@ -1,5 +1,4 @@
 import { present } from "../../../src/base/present.js";
-import { checkWith } from "../../../src/check/check-once.js";
 import { chooseEngine, withSwitches } from "../../../src/check/choose-engine.js";
 import type { CheckOptions } from "../../../src/check/options.js";
 import type { GraphWithPredicates } from "../../../src/check/outcome/search-result.js";
@@ -14,6 +13,7 @@ import type { PackedOptions } from "../../../src/search/packed/options.js";
 import { barrierCell } from "../../../src/search/runtime/barrier.js";
 import type { ThreadSetup } from "../../../src/search/serve-thread.js";
 import { compile } from "../../../src/steps/compile.js";
+import { checkWith } from "../../support/check-with.js";
 
 /* All that these tests need of src/. It is loaded as it is, and through edited-checker.ts. */
 

@@ -1,6 +1,5 @@
 import { expect } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { checkWith } from "../../../src/check/check-once.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import type { CheckOptions } from "../../../src/check/options.js";
 import { provideEvaluator } from "../../../src/engine/abi/hosted.js";
@@ -9,6 +8,7 @@ import type { Outline } from "../../../src/engine/outline.js";
 import { createTlaEvaluator } from "../../../src/languages/tla/evaluator.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import type { PackedOptions } from "../../../src/search/packed/options.js";
+import { checkWith } from "../../support/check-with.js";
 import type { Saved } from "../../support/checkpoints.js";
 
 /** Changes the store of a search before it has values. */

@@ -1,10 +1,10 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { checkWith } from "../../../src/check/check-once.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { interpret } from "../../../src/steps/engine.js";
 import { compileModel } from "../../../src/typed/compiler/compile.js";
 import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
 import { run } from "../../steps/random/run.js";
+import { checkWith } from "../../support/check-with.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
 import { ReadyThreads } from "../../support/threads.js";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { check } from "../../../../src/agenda/check.js";
-import type { InternalOptions, Pause } from "../../../../src/check/options.js";
+import type { InternalOptions } from "../../../../src/check/options.js";
 import type { CheckResult } from "../../../../src/engine/result.js";
 import { modelOf } from "./compare.js";
 
@@ -15,18 +15,16 @@ const IDLE_PAUSES = 3;
 export function checkUpTo(text: string, states: number): Promise<CheckResult> {
   const controller = new AbortController();
   let [running, idle] = [0, 0];
-  const notePause: Pause = async ({ counts }) => {
-    idle = counts.states >= states && running === 0 ? idle + 1 : 0;
-    if (idle > IDLE_PAUSES) controller.abort();
-    return undefined;
+  const options: InternalOptions = {
+    workers: 1,
+    signal: controller.signal,
+    onPause: ({ counts }) => {
+      idle = counts.states >= states && running === 0 ? idle + 1 : 0;
+      if (idle > IDLE_PAUSES) controller.abort();
+    },
+    onSearchBegin: () => running++,
+    onSearchEnd: () => running--,
   };
-  const wrapFurther: InternalOptions["wrapFurther"] = (search) => (model, own) => {
-    running += 1;
-    return search(model, own).finally(() => {
-      running -= 1;
-    });
-  };
-  const options: InternalOptions = { workers: 1, signal: controller.signal, pauses: [notePause], wrapFurther };
   return check(modelOf(text), options);
 }
 

@@ -1,0 +1,192 @@
+import { present } from "../../base/present.js";
+import { FEW_ORDERS, PENDING } from "../../engine/history.js";
+import type { Monitored } from "../../engine/language.js";
+import type { ClaimOutline, Outline } from "../../engine/outline.js";
+import { withRemarks } from "../../engine/remark.js";
+import type { CheckResult } from "../../engine/result.js";
+import { checkOnce } from "../check-once.js";
+import { PREVIEW } from "../further/budgets.js";
+import { isCutByCaller, searchBeside } from "../further/search-beside.js";
+import { budgetAfter } from "../further/variant-search.js";
+import type { Check, InternalOptions } from "../options.js";
+import { mapEvidence } from "../outcome/carry-remarks.js";
+import { isGranted } from "../outcome/grant-holds.js";
+import { isResumable, listUnrefuted, withUnfinished } from "../outcome/unfinished.js";
+import { onlyFailures } from "../outcome/untraced.js";
+import { type Clock, withTimeLimit } from "../progress.js";
+import { BEFORE_GRAPH, Pauses, runToEnd, type Searching, type SearchSize } from "../running/pauses.js";
+import { selectClaims } from "../select-claims.js";
+import { withGrowthNotes, withoutLimitOnOrders } from "./growth.js";
+import { joinResults, withBoundNoted, withUndecided } from "./join-results.js";
+import { keepClaims, monitor, restateFailures, restateTrace, withoutLinearizable } from "./monitored.js";
+
+/*
+ * A `linearizable` claim must not change the verdict of another claim. So if the search with the monitors leaves
+ * anything open, a search without them follows. For example, a monitor bounds the abandoned calls, and an invariant
+ * that holds within that bound is searched again without it. See docs/internals/linearizability.md.
+ */
+
+const NOT_ALL_VISITED = "not every state was visited";
+const LATER_SEARCH = "the search for the other claims";
+
+const checkToEnd: Check = (model, options) => runToEnd(checkOnce(model, options));
+
+export class MonitoredCheck {
+  readonly #selected: readonly ClaimOutline[];
+  /** True if the model with the monitors lacks a selected claim. */
+  readonly #hasLeftOut: boolean;
+  readonly #plain: Outline;
+  /** The models of the later searches: each of several objects alone, and then the plain one. */
+  readonly #others: readonly Outline[];
+
+  constructor(
+    model: Outline,
+    readonly monitored: Monitored,
+    readonly options: InternalOptions,
+    readonly clock: Clock,
+  ) {
+    this.#selected = selectClaims(model, options.claims).map((index) => present(model.claims[index]));
+    this.#hasLeftOut = selectClaims(monitored.model, options.claims).length < this.#selected.length;
+    this.#plain = withoutLinearizable(model);
+    const objects = this.#selected.filter(({ linearizable }) => linearizable);
+    const alone = (object: ClaimOutline): Outline => keepClaims(model, (claim) => claim === object);
+    this.#others = [...(objects.length > 1 ? objects.map(alone) : []), this.#plain];
+  }
+
+  /** Under a time limit, the search with the monitors has to pause for the preview. */
+  get optionsOfFirst(): InternalOptions {
+    const { options } = this;
+    const stepsPerTurn = options.stepsPerTurn ?? (options.seconds === undefined ? undefined : "rising");
+    return { ...options, stepsPerTurn, onDecided: restating(options, this.monitored) };
+  }
+
+  async *searchWithoutMonitors(): Searching {
+    const found = yield* checkOnce(this.#plain, { ...this.options, log: undefined });
+    return withUndecided(found, this.#selected, "induction does not cover linearizability");
+  }
+
+  /** Passes on the pauses of the search with the monitors. In one of them, the later searches get some of the time. */
+  async *withPreview(first: Searching): Searching {
+    const { from, to } = PREVIEW[this.#hasLeftOut ? "shared" : "alone"];
+    const { seconds: limit } = this.options;
+    const pauses = new Pauses(first);
+    let hasPreviewed = false;
+    for await (const pause of pauses) {
+      if (pause === BEFORE_GRAPH) {
+        yield pause;
+        continue;
+      }
+      yield { ...pause, result: () => this.#restateFirst(pause.result(), NOT_ALL_VISITED) };
+      if (limit === undefined || hasPreviewed || this.clock.elapsed() < from * limit) continue;
+      hasPreviewed = true;
+      await this.#preview(pause, to * limit);
+    }
+    return present(pauses.result);
+  }
+
+  /** Runs the later searches until the clock shows `end`. The log keeps what they find. */
+  async #preview(first: SearchSize, end: number): Promise<void> {
+    const { options, clock } = this;
+    // The first search keeps its threads, and the guard of its memory.
+    const beside = { isPreview: true, threads: options.threads?.fork?.(), onMemoryLimit: undefined };
+    for (const next of this.#others.toReversed()) {
+      const seconds = end - clock.elapsed();
+      if (seconds <= 0) break;
+      await this.#searchLater(next, first, { ...limitsOfLater(next, first, options), ...beside, seconds });
+      await options.reclaimMemory?.();
+    }
+  }
+
+  /** Returns the result of the whole check, given that of the search with the monitors. */
+  async searchForOpenClaims(first: CheckResult): Promise<CheckResult> {
+    const { options, clock } = this;
+    const isAtViolation = !first.exact && first.cut === undefined;
+    const reason = isAtViolation ? "the search stopped at the first violation" : NOT_ALL_VISITED;
+    let result = this.#restateFirst(first, reason);
+    const finished = (): CheckResult => ({ ...withTimeLimit(result, options.seconds), seconds: clock.totalSeconds() });
+    const isBounded = first.constraints.some(({ name }) => name === PENDING || name === FEW_ORDERS);
+    const isPartial = !first.exact || first.faults.length > 0 || isBounded;
+    if (isAtViolation || !(isPartial || this.#hasLeftOut)) return finished();
+
+    const open = new Set<string>();
+    for (const next of isPartial ? this.#others : [this.#plain]) {
+      if (options.signal?.aborted && result.cut !== undefined && !options.log?.has(this.#nameOf(next))) continue;
+      // Announce what is known. An error may lie beyond the bound, even if all claims are decided.
+      const known = withUnfinished(finished(), LATER_SEARCH, first.cut ? [] : listUnrefuted(result));
+      const status = known.status === "fails" ? "fails" : "incomplete";
+      options.onProvisional?.(isBounded ? { ...known, status, cut: known.cut ?? { kind: "interrupted" } } : known);
+      await options.reclaimMemory?.();
+
+      // Search, and join the results.
+      const later = limitsOfLater(next, first, options);
+      const found = await this.#searchLater(next, first, later);
+      if (isOverBudget(found, later, options)) {
+        result = withBoundNoted(result);
+        continue;
+      }
+      result = joinResults(result, found);
+      if (next === this.#plain && found.exact) result = withGrowthNotes(result, found.counts.states);
+      if (first.cut === undefined && isCutByCaller(found.cut, options))
+        for (const name of listUnrefuted(found)) open.add(name);
+    }
+    // An earlier slice of the check may have reported nearly all states of the first search.
+    if (isResumable(result) && result.counts.states < first.counts.states)
+      result = { ...result, counts: first.counts, standstill: first.standstill };
+    return withUnfinished(finished(), LATER_SEARCH, [...open]);
+  }
+
+  async #searchLater(next: Outline, size: SearchSize, limits: InternalOptions): Promise<CheckResult> {
+    const { options, clock } = this;
+    const own = monitor(next, options.claims);
+    const beside = { options, clock, size, activity: "checking the other claims" };
+    const named = { ...limits, searchName: this.#nameOf(next), onDecided: onlyFailures(restating(options, own)) };
+    const found = await searchBeside(checkToEnd, own?.model ?? next, beside, named);
+    return own ? restate(found, own) : found;
+  }
+
+  #nameOf(later: Outline): string {
+    return `${this.options.searchName ?? ""}/monitors ${this.#others.indexOf(later)}`;
+  }
+
+  /** @param reason why the claims that the monitors leave out are undecided */
+  #restateFirst(result: CheckResult, reason: string): CheckResult {
+    return withUndecided(restate(result, this.monitored), this.#selected, reason);
+  }
+}
+
+/** True if a limit that the caller has not set ended the search. */
+function isOverBudget({ status, cut, counts }: CheckResult, later: InternalOptions, given: InternalOptions): boolean {
+  if (status !== "incomplete") return false;
+  if (cut?.kind === "max-states") return later.maxStates !== given.maxStates;
+  return later.maxSteps !== given.maxSteps && counts.steps > present(later.maxSteps);
+}
+
+/** The bound may be all that makes the spec finite. So a search only for deadlocks and errors has a budget. */
+function limitsOfLater(model: Outline, first: SearchSize, options: InternalOptions): InternalOptions {
+  const { maxStates, maxSteps, maxDepth, why } = options;
+  const hasClaims = selectClaims(model, options.claims).length > 0;
+  const budget = hasClaims ? { maxStates, maxSteps } : budgetAfter(first, options);
+  return { ...budget, maxDepth, continue: options.continue, why };
+}
+
+function restating({ onDecided }: InternalOptions, monitored: Monitored | undefined): InternalOptions["onDecided"] {
+  return onDecided && ((found) => onDecided(found && monitored ? restateFailures(found, monitored) : found));
+}
+
+function restate(result: CheckResult, monitored: Monitored): CheckResult {
+  const constraints = result.constraints.map((each) => ({
+    ...each,
+    example: each.example && restateTrace(each.example, monitored),
+  }));
+  const { claims, faults } = restateFailures(result, monitored);
+  // An error in an arm removes the step that may have broken the claim.
+  const withheld = { status: "undecided", within: [], reason: "a step ends in an error" } as const;
+  const judged = claims.map((claim) =>
+    faults.length > 0 && claim.linearizable && isGranted(claim) ? { ...claim, ...withheld } : claim,
+  );
+  const remarked = mapEvidence(result, (evidence) => restateFailures(evidence, monitored));
+  const remarks = judged.flatMap((claim) =>
+    claim.status === "fails" || isGranted(claim) ? monitored.remarksOn(claim.name, claim.status === "fails") : [],
+  );
+  return withRemarks(withoutLimitOnOrders({ ...remarked, claims: judged, faults, constraints }), remarks);
+}

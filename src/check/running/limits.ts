@@ -1,0 +1,74 @@
+import { EXIT_REQUESTED } from "../../engine/search-counters.js";
+import type { PreparedCheck } from "../prepare.js";
+import type { Search, StartedSearch } from "../search.js";
+import { graphClaims } from "../temporal/graph-claims.js";
+
+/*
+ * The limits of a search that no engine observes: `Outline.timeBound`, `mustYield` and the memory of the interpreter.
+ * The engine sees only that `stop` is true. For example, a TLA+ constraint on the duration stops the search like an
+ * interrupt, and `explainEnd` then counts its queue as outside that constraint.
+ */
+
+export class SearchLimits<S> {
+  readonly #check: PreparedCheck<S>;
+  readonly #deadline: number | undefined;
+  /** Undefined while the search is being started, which may call `stop`. */
+  #search: Search<S> | undefined;
+  #hasYielded = false;
+
+  constructor(check: PreparedCheck<S>) {
+    const { timeBound } = check.model;
+    this.#check = check;
+    this.#deadline = timeBound && check.clock.elapsed() + timeBound.seconds;
+  }
+
+  watch({ search, engine }: StartedSearch<S>): void {
+    const { options, memory } = this.#check;
+    if (engine.refused !== undefined) memory.limit = options.interpreterMemory ?? options.memory;
+    options.onMemoryLimit?.(memory.limit);
+    this.#search = search;
+  }
+
+  readonly stop = (): boolean => {
+    this.#hasYielded ||= this.#mustYield();
+    return this.#check.stop() || this.#isLate() || this.#hasYielded;
+  };
+
+  /** Writes into the counters of a stopped search which of these limits has ended it. */
+  explainEnd(search: Search<S>): void {
+    const { model, options, selected, memory, stop } = this.#check;
+    const [{ timeBound }, { counters }] = [model, search];
+    if (counters.end === "stopped" && memory.wasFull) counters.end = "memory";
+    if (counters.end !== "stopped" || counters.failure !== undefined || !timeBound || !this.#isLate() || stop()) return;
+    timeBound.onReached();
+    // A saved search keeps its queue, and a temporal claim is undecided either way.
+    const mayExclude = options.keeper === undefined && graphClaims(model, selected).length === 0;
+    if (timeBound.constraint !== undefined && mayExclude && counters.expanded > 0 && counters.unexplored > 0)
+      excludeQueue(search, timeBound.constraint);
+    else counters.failure = EXIT_REQUESTED;
+  }
+
+  #isLate(): boolean {
+    return this.#deadline !== undefined && this.#check.clock.elapsed() >= this.#deadline;
+  }
+
+  /** The temporal claims of a finished search keep all their time. */
+  #mustYield(): boolean {
+    const search = this.#search;
+    if (search === undefined || search.counters.end !== undefined || search.verdicts.hasFailed) return false;
+    return this.#check.options.mustYield?.(search.counters.states) === true;
+  }
+}
+
+/** The states that are left were checked but not expanded, like all states outside a constraint. */
+function excludeQueue<S>({ counters, verdicts }: Search<S>, constraint: number): void {
+  const { unexplored } = counters;
+  const last = counters.states + counters.outside - 1;
+  const { outside = 0, example = last } = verdicts.constraints[constraint] ?? {};
+  verdicts.constraints[constraint] = { outside: outside + unexplored, example };
+  counters.states -= unexplored;
+  counters.outside += unexplored;
+  counters.initial = Math.min(counters.initial, counters.states);
+  counters.depth = Math.min(counters.depth, counters.isAtStartOfLevel ? counters.level - 1 : counters.level);
+  counters.end = "exhausted";
+}

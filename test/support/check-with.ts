@@ -1,0 +1,23 @@
+import { startReference } from "../../src/check/choose-engine.js";
+import { conclude, decide } from "../../src/check/conclude.js";
+import type { InternalOptions } from "../../src/check/options.js";
+import { prepare } from "../../src/check/prepare.js";
+import { reducedCheck } from "../../src/check/reduce/reduce.js";
+import { explore } from "../../src/check/restarts.js";
+import { runToEnd } from "../../src/check/running/pauses.js";
+import type { StartSearch } from "../../src/check/search.js";
+import type { EngineFactory } from "../../src/engine/engine.js";
+import type { Outline } from "../../src/engine/outline.js";
+import type { CheckResult } from "../../src/engine/result.js";
+
+/** The stages of `checkOnce` for one search, with an engine and a search of the test's choice. */
+export async function checkWith<S>(
+  make: EngineFactory<S>,
+  model: Outline,
+  options: InternalOptions,
+  begin: StartSearch<S> = startReference,
+): Promise<CheckResult> {
+  const reduced = reducedCheck(make, model, options);
+  const explored = await runToEnd(explore(prepare(reduced.make, reduced.model, options), begin));
+  return conclude(await decide(explored));
+}
