@@ -1,16 +1,14 @@
-// Compares two numbers of workers: by the clock, or by the ledger, which estimates a core for each worker.
+// Compares two numbers of workers, by the clock, the processor time or the memory.
 import { speedup } from "./examples.mjs";
 import { searches, sources } from "./industrial-models.mjs";
 import { checkModule, nameOfRun } from "./ours.mjs";
-import { median, ratio } from "./rounds.mjs";
+import { ratio } from "./rounds.mjs";
 import { cellsOfRun, markdown, RUN_HEAD } from "./table.mjs";
 import { runTlc } from "./tlc.mjs";
 
 /** Each has a title, and a function of the outcomes with fewer and with more workers. */
 const figures = {
   clock: ["times as fast, by the clock", ratio],
-  path: ["times as fast, estimated", byLedger(({ path }) => path)],
-  warm: ["times as fast once warm, estimated", byLedger(warmPace)],
   processor: ["times the processor time", (few, many) => speedup([few, many])],
   memory: ["times the peak memory", (few, many) => few.memory && many.memory / few.memory],
 };
@@ -24,23 +22,14 @@ const models = [
   { ...Raft, name: "Raft on disk", mebibytes: 1024, states: 8_664_032, workers: [1, 2], shown: ["clock"], long: true },
   { ...PaxosCommit, name: "PaxosCommit", workers: [1, 32], shown: ["processor", "memory"] },
   { ...transactions, name: "transactions", workers: [1, 32], shown: ["processor", "memory"] },
-  { ...dij, name: "dij ledger", forced: "ledger", workers: [16, 64], shown: ["path"] },
-  {
-    ...Raft,
-    name: "Raft ledger",
-    forced: "ledger,early-archive",
-    maxStates: 2_000_000,
-    workers: [1, 16],
-    shown: ["path", "warm"],
-  },
 ].map((model) => ({ ...model, name: `${model.name} cores`, group: "cores" }));
 
 export const cores = { models, contenders, tables };
 
-function contenders({ root, jar, community }, cwd, job, { workers: counts, mebibytes, forced, hasTlc }) {
+function contenders({ root, jar, community }, cwd, job, { workers: counts, mebibytes, hasTlc }) {
   const ours = counts.map((workers) => ({
     name: nameOfRun(workers),
-    run: () => checkModule(root, cwd, { ...job, workers, mebibytes, forced }),
+    run: () => checkModule(root, cwd, { ...job, workers, mebibytes }),
   }));
   if (!hasTlc || jar === undefined) return ours;
   const workers = counts.at(-1);
@@ -51,12 +40,7 @@ function contenders({ root, jar, community }, cwd, job, { workers: counts, mebib
 }
 
 function tables(results) {
-  const runs = results.flatMap(({ model, outcomes }) =>
-    outcomes.map((outcome) => {
-      const path = outcome.ledgers && median(outcome.ledgers.map((ledger) => ledger.path / 1000));
-      return [...cellsOfRun(model, outcome), path?.toFixed(2)];
-    }),
-  );
+  const runs = results.flatMap(({ model, outcomes }) => outcomes.map((outcome) => cellsOfRun(model, outcome)));
   const pairs = results.flatMap(({ model, outcomes: [few, many, tlc] }) => {
     const rowOf = (other, [title, compare]) => {
       const figure = other.all && many.all && compare(other, many);
@@ -65,16 +49,5 @@ function tables(results) {
     const rows = model.shown.map((name) => rowOf(few, figures[name]));
     return tlc === undefined ? rows : [...rows, rowOf(tlc, figures.clock)];
   });
-  return [markdown([...RUN_HEAD, "estimated s"], runs, 2), markdown(["model", "pair", "figure", "ratio"], pairs, 3)];
-}
-
-function byLedger(timeOf) {
-  return (few, many) => median(few.ledgers.map((ledger, round) => timeOf(ledger) / timeOf(many.ledgers[round])));
-}
-
-/** Estimated milliseconds for a state, in the second half of those expanded. The limit cuts the last batch short. */
-function warmPace({ marks }) {
-  const [expanded, path] = marks.at(-2);
-  const [half, pathAtHalf] = marks.findLast(([count]) => count <= expanded / 2);
-  return (path - pathAtHalf) / (expanded - half);
+  return [markdown(RUN_HEAD, runs, 2), markdown(["model", "pair", "figure", "ratio"], pairs, 3)];
 }

@@ -47,7 +47,6 @@ export function ours(root, model, off) {
  * @property {number} seconds the time limit
  * @property {number} [mebibytes] the memory limit of Everystep
  * @property {number} [maxStates] a search counts as finished if it gets this far
- * @property {string} [forced] the value of `EVERYSTEP_FORCE`
  * @property {string} [off] the value of `EVERYSTEP_OFF`
  * @property {number} [killedAfter] seconds until the first checkpoint. The check is then killed, and resumed.
  * @property {readonly string[]} [options] further ones for `everystep check`
@@ -76,12 +75,11 @@ export async function checkModule(root, cwd, job) {
   if (cut && cut.kind !== "max-states") return { refused: `incomplete at ${counts.states} states: ${cut.kind}` };
   const run = readRun(cut ? { ...result, status: 0 } : result, {});
   if (run.refused !== undefined) return run;
-  const ledger = /^LEDGER (.*)/m.exec(result.stderr)?.[1];
-  return { ...run, counts: { states: run.counts.states }, ledger: ledger && JSON.parse(ledger) };
+  return { ...run, counts: { states: run.counts.states } };
 }
 
-export function environmentWith({ forced, off }) {
-  return { ...process.env, ...(forced && { EVERYSTEP_FORCE: forced }), ...(off && { EVERYSTEP_OFF: off }) };
+export function environmentWith({ off }) {
+  return { ...process.env, ...(off && { EVERYSTEP_OFF: off }) };
 }
 
 /** Measures both runs together. */

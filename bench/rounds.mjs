@@ -11,7 +11,6 @@
  * @property {number} [spilled] bytes written to disk
  * @property {number} [reduced] states that a search with partial-order reduction stored
  * @property {number} [walked] steps of a simulation
- * @property {object} [ledger] see src/search/runtime/ledger.ts
  * @property {string} [refused] why the run has no result
  *
  * @typedef {object} Contender
@@ -29,7 +28,6 @@
  * @property {number} [processor] their median
  * @property {number} [reduced] states that a search with partial-order reduction stored
  * @property {number} [walked] steps of a simulation
- * @property {readonly object[]} [ledgers] that of each round
  * @property {number} [memory] the largest of the peaks
  * @property {number} [spilled] the most that was written to disk
  */
@@ -81,7 +79,6 @@ function figures(name, runs) {
     seconds: median(all),
     allProcessor: known("processor").length > 0 ? known("processor") : undefined,
     processor: median(known("processor")),
-    ledgers: known("ledger").length > 0 ? known("ledger") : undefined,
     reduced: largest("reduced"),
     walked: largest("walked"),
     memory: largest("memory"),

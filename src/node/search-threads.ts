@@ -3,7 +3,6 @@ import { Worker } from "node:worker_threads";
 import { MAX_STACK_ROOM } from "../base/limits.js";
 import { switchVariables } from "../base/shortcuts.js";
 import type { Threads } from "../index.js";
-import { books } from "../search/runtime/ledger.js";
 import type { ThreadSetup } from "../threads.js";
 import { attempt } from "./attempt.js";
 
@@ -17,8 +16,6 @@ export interface ThreadData {
   readonly setup: ThreadSetup;
   /** One word: the descriptor of the worker's file plus one. */
   readonly opened: Int32Array;
-  /** See `Ledger.times`. */
-  readonly times?: Float64Array | undefined;
 }
 
 export class NodeThreads implements Threads {
@@ -41,7 +38,7 @@ export class NodeThreads implements Threads {
 
   start(setup: ThreadSetup): void {
     const opened = new Int32Array(new SharedArrayBuffer(4));
-    const workerData: ThreadData = { setup, opened, times: books.ledger?.times };
+    const workerData: ThreadData = { setup, opened };
     const resourceLimits = { stackSizeMb: (2 * MAX_STACK_ROOM) / 2 ** 20 };
     // Some options of the program, such as `--input-type`, are errors in a thread.
     const worker = new Worker(this.#script, { workerData, env: switchVariables(), execArgv: [], resourceLimits });

@@ -168,9 +168,9 @@ describe("the benchmark", () => {
     expect(await tables({ ...raft, group: "memory", command: "tlc", mebibytes: 1024, states: undefined })).toMatch(
       /`tlc`, 1024 MiB \| 15 \|.* \| 0\.\d\d \| \d+\.\d\d \|\n.*`tlc` \| 15 \|/,
     );
-    const pair = { ...raft, group: "cores", workers: [1, 2], forced: "ledger", shown: ["path", "warm"] };
+    const pair = { ...raft, group: "cores", workers: [1, 2], shown: ["clock"] };
     expect(await tables({ ...pair, maxStates: 12, states: 12 })).toMatch(
-      /2 workers against 1 worker \| times as fast once warm, estimated \| \S+ \|/,
+      /2 workers against 1 worker \| times as fast, by the clock \| \S+ \|/,
     );
     expect(await tables({ ...raft, group: "application" })).toMatch(/\| 15 \| \d+\.\d\d \| needs --tlc \|/);
     const held = {

@@ -1,10 +1,9 @@
 import { heap } from "../../src/engine/abi/heap-layout.js";
 import { GraphWorker } from "../../src/search/graph/worker.js";
 import { inductionThread } from "../../src/search/induction/worker.js";
-import { searchThread } from "../../src/search/packed/worker/worker.js";
+import { SearchWorker, searchThread } from "../../src/search/packed/worker/worker.js";
 import { barrierCell, finishPhase, waitForPhase } from "../../src/search/runtime/barrier.js";
-import { books, Ledger } from "../../src/search/runtime/ledger.js";
-import type { Mail, RunPhase, Threads } from "../../src/search/runtime/team.js";
+import { type Mail, type RunPhase, Team, type Threads } from "../../src/search/runtime/team.js";
 import type { ThreadSetup } from "../../src/search/serve-thread.js";
 import { openOwnFile } from "../../src/search/storage/disk.js";
 import { walkThread } from "../../src/search/walk/walks-ahead.js";
@@ -18,20 +17,19 @@ function workerOf(setup: ThreadSetup, mail: Mail): RunPhase {
   return worker.run.bind(worker);
 }
 
+const { run: runPhase } = Team.prototype;
+const { takePart } = SearchWorker.prototype;
+
 /**
  * Workers that take turns in this thread, the last one first. They start at no cost, and each gets its share of every
- * phase, because a search with a ledger deals the parts in turn. They cannot show a race.
+ * phase, because the parts are dealt in turn. They cannot show a race. Until `end`, they take part in each `Team.run`.
  */
-export class InlineThreads extends Ledger implements Threads {
+export class InlineThreads implements Threads {
   readonly failure = undefined;
-  /** The names of the phases that several workers have shared. */
-  readonly shared = new Set<string>();
+  /** The phases that several workers have shared. */
+  readonly shared = new Set<number>();
   readonly #workers: { readonly run: RunPhase; readonly views: MemoryViews; readonly inbox: object[] }[] = [];
   #heap: MemoryViews | undefined;
-
-  constructor() {
-    super(() => 0);
-  }
 
   start(setup: ThreadSetup): void {
     const inbox: object[] = [];
@@ -39,7 +37,10 @@ export class InlineThreads extends Ledger implements Threads {
     this.#workers.push({ run: workerOf(setup, { receive: () => inbox.shift(), open: openOwnFile }), views, inbox });
     views.put(barrierCell.ready, setup.index);
     this.#heap = setup.kind === "graph" ? new MemoryViews(setup.block.memory, { isPrefix: true }) : views;
-    books.ledger = this;
+    const takeTurns = this.#takeTurns.bind(this);
+    Team.prototype.run = function (phase, runOwnPart) {
+      runPhase.call(this, phase, () => takeTurns(phase, runOwnPart));
+    };
   }
 
   post(index: number, message: object): void {
@@ -48,27 +49,32 @@ export class InlineThreads extends Ledger implements Threads {
 
   end(): void {
     this.#workers.length = 0;
-    delete books.ledger;
+    Team.prototype.run = runPhase;
   }
 
-  override timePhase(name: string, _workers: number, run: () => void): void {
-    this.shared.add(name);
-    run();
-  }
-
-  override timeWorker(_worker: number, runOwnPart: () => void): void {
+  #takeTurns(sharedPhase: number, runOwnPart: () => void): void {
+    this.shared.add(sharedPhase);
     // Otherwise the first worker would wait forever after an error.
     for (const { views } of this.#workers) finishPhase(views);
+    let count = 1;
     for (const [at, { run, views }] of [...this.#workers.entries()].reverse()) {
       const { phase, workers } = waitForPhase(views, 0);
-      if (phase !== undefined) this.#runAlone(() => run(phase, at + 1, workers));
+      count = workers;
+      if (phase !== undefined) this.#runAlone(at + 1, workers, () => run(phase, at + 1, workers));
     }
-    this.#runAlone(runOwnPart);
+    this.#runAlone(0, count, runOwnPart);
   }
 
-  /** Code that frees values waits until no other worker runs. */
-  #runAlone(runPart: () => void): void {
+  /** Runs the worker `index`, which would otherwise take all parts before the next one begins. */
+  #runAlone(index: number, workers: number, runParts: () => void): void {
+    // Code that frees values waits until no other worker runs.
     this.#heap?.put(heap.running, 1);
-    runPart();
+    let turn = 0;
+    SearchWorker.prototype.takePart = () => index + workers * turn++;
+    try {
+      runParts();
+    } finally {
+      SearchWorker.prototype.takePart = takePart;
+    }
   }
 }
