@@ -39,10 +39,9 @@ if (process.versions.bun !== undefined) {
 // This creates the streams, while the command's thread starts. They report errors in a later tick.
 watchStreams();
 
-/** The command also runs on Node 20.9, because the extension uses the Node of VS Code, and accepts VS Code 1.91. */
 function isNodeTooOld(): boolean {
   const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
-  return major < 20 || (major === 20 && minor < 9);
+  return major < 20 || (major === 20 && minor < 19);
 }
 
 /**

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
-import { availableParallelism, freemem, totalmem } from "node:os";
+import { availableParallelism, totalmem } from "node:os";
 import { posix } from "node:path";
 import { attempt } from "./attempt.js";
 
@@ -68,9 +68,7 @@ function readFile(path: string): string | undefined {
 }
 
 function systemMemory(): MemorySource {
-  // The Node of an editor may be older than 20.13.
-  const available = process.availableMemory?.() ?? freemem();
-  return { read: readFile, total: totalmem(), available, platform: process.platform };
+  return { read: readFile, total: totalmem(), available: process.availableMemory(), platform: process.platform };
 }
 
 /** Returns the folders of all control groups, of cgroup v1 or v2, that may limit a resource of the process. */

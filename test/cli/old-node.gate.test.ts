@@ -8,7 +8,7 @@ function checkAs(version: string, runtime = "node") {
   return run(process.execPath, ["--import", pretend, builtCommand(), "check", "examples/04-peterson.steps"]);
 }
 
-it.each(["18.20.5", "20.8.1"])("on Node %s, the command names the version that it needs", (version) => {
+it.each(["18.20.5", "20.18.3"])("on Node %s, the command names the version that it needs", (version) => {
   const stderr = `error: Everystep needs Node 20.19 or newer, and this is Node ${version}\n`;
   expect(checkAs(version)).toEqual({ status: 2, stdout: "", stderr });
 });
@@ -18,11 +18,11 @@ it("under Bun, the command asks for Node", () => {
   expect(checkAs("1.3.11", "bun")).toEqual({ status: 2, stdout: "", stderr });
 });
 
-it("the command accepts the Node of the oldest VS Code", () => {
-  expect(checkAs("20.9.0")).toMatchObject({ status: 0, stderr: "" });
+it("the command accepts the oldest Node that it names", () => {
+  expect(checkAs("20.19.0")).toMatchObject({ status: 0, stderr: "" });
 });
 
-it("a Node without `crc32` computes the same checksums", () => {
+it("a browser computes the same checksums", () => {
   const bytes = Uint8Array.from({ length: 1000 }, (_, at) => at * at);
   for (const start of [0, 1, 2 ** 32 - 1]) expect(computeCrc32(bytes, start)).toBe(crc32(bytes, start));
 });

@@ -1,9 +1,9 @@
+import { crc32 } from "node:zlib";
 import { type BeginRemote, checkOnCluster, workerExpander } from "../../src/check/cluster-search.js";
 import { monitoredModel } from "../../src/check/monitor/monitored.js";
 import type { CheckOptions } from "../../src/check/options.js";
 import { reduceModel } from "../../src/check/reduce/reduce.js";
 import type { Outline } from "../../src/engine/outline.js";
-import { crc32 } from "../../src/node/crc32.js";
 import { commitLevel } from "../../src/search/cluster/commit.js";
 import { Expander } from "../../src/search/cluster/expander.js";
 import { SearchFiles } from "../../src/search/cluster/files.js";

@@ -1,7 +1,7 @@
+import { crc32 } from "node:zlib";
 import { expect } from "vitest";
 import { present } from "../../../src/base/present.js";
 import type { CompiledModel } from "../../../src/engine/abi/abi.js";
-import { crc32 } from "../../../src/node/crc32.js";
 import { commitLevel } from "../../../src/search/cluster/commit.js";
 import { Expander, type Happening } from "../../../src/search/cluster/expander.js";
 import { type Manifest, SearchFiles } from "../../../src/search/cluster/files.js";
