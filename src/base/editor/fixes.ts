@@ -11,7 +11,12 @@ export function applyFix({ text }: Source, fix: Fix): string {
 /** The name of `source` is the URI of the document. */
 export function codeActionOf(fix: Fix, source: Source, diagnostics: readonly EditorDiagnostic[]): CodeAction {
   const edit = { range: rangeOf(source, fix.span), newText: fix.text };
-  return { title: fix.title, kind: "quickfix", diagnostics, edit: { changes: { [source.name]: [edit] } } };
+  return {
+    title: fix.title,
+    kind: "quickfix",
+    diagnostics: [...diagnostics],
+    edit: { changes: { [source.name]: [edit] } },
+  };
 }
 
 /** A file, with its diagnostics before and after a fix. */

@@ -31,7 +31,7 @@ export function builtFixesIn(document: SpecDocument, { start, end }: Span): read
     return {
       title: fix.title,
       kind: "quickfix",
-      diagnostics: editorDiagnostics([diagnostic], analysis.table, uri),
+      diagnostics: [...editorDiagnostics([diagnostic], analysis.table, uri)],
       edit: { changes: { [uri]: edits.map((edit) => ({ range: rangeOf(source, edit.span), newText: edit.text })) } },
     };
   });

@@ -27,7 +27,16 @@ import { withoutConditions } from "./sentences.js";
 import { statementKeywordsAt } from "./statement-keywords.js";
 
 /** Values of `CompletionItemKind` in the protocol. */
-const KIND = { function: 3, field: 5, variable: 6, class: 7, keyword: 14, enumMember: 20, constant: 21, event: 23 };
+const KIND = {
+  function: 3,
+  field: 5,
+  variable: 6,
+  class: 7,
+  keyword: 14,
+  enumMember: 20,
+  constant: 21,
+  event: 23,
+} as const;
 
 const DECLARATIONS =
   "const assume type var init def action fair process channel fairness invariant inductive step property reachable " +

@@ -33,7 +33,7 @@ export function renameAt(document: SpecDocument, offset: number, newName: string
   const renamed = renameInSpecs(document, named, newName, specs);
   const refused = newErrorIn(renamed, specs);
   if (refused !== undefined) return { refused };
-  return { changes: Object.fromEntries([...renamed].map(([{ uri }, { edits }]) => [uri, edits])) };
+  return { changes: Object.fromEntries([...renamed].map(([{ uri }, { edits }]) => [uri, [...edits]])) };
 }
 
 /** Returns the new text of every spec that has the name. */

@@ -202,7 +202,7 @@ function pieceOf({ span, named, isDeclaration }: Occurrence): Piece {
 }
 
 /** Tokens lie on one line each, as strings and comments end on theirs. */
-function encode(pieces: readonly Piece[], source: Source): readonly number[] {
+function encode(pieces: readonly Piece[], source: Source): number[] {
   const data: number[] = [];
   let before = { line: 0, character: 0 };
   for (const { span, type, modifiers } of pieces) {

@@ -26,7 +26,7 @@ const KINDS = {
   progress: { detail: "progress", kind: 2 },
   model: { detail: "model", kind: 2 },
   run: { detail: "run", kind: 6 },
-};
+} as const;
 
 /** Returns the declarations of a spec. Variants, and the locals and labels of a body, are children. */
 export function symbolsIn(spec: ast.Spec, source: Source): readonly DocumentSymbol[] {
@@ -37,7 +37,7 @@ export function symbolsIn(spec: ast.Spec, source: Source): readonly DocumentSymb
     selectionRange: rangeOf(source, name.span),
     children: [],
   });
-  const childrenOf = (d: ast.Declaration | ast.RunDeclaration): readonly DocumentSymbol[] => {
+  const childrenOf = (d: ast.Declaration | ast.RunDeclaration): DocumentSymbol[] => {
     if (d.kind === "type") return variantsIn(d).map((each) => symbol(each, "variant"));
     if (d.kind !== "process" && d.kind !== "procedure") return [];
     const locals = d.kind === "process" ? d.locals : localsOf(d);

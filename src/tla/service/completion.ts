@@ -1,3 +1,4 @@
+import type { CompletionItemKind } from "vscode-languageserver-types";
 import { rangeOf } from "../../base/editor/positions.js";
 import type { CompletionItem } from "../../base/editor/protocol.js";
 import { libraryNames } from "../library/index.js";
@@ -116,6 +117,6 @@ function itemOf(found: Found): CompletionItem {
   return { label: found.declared.name.text, kind: KINDS[found.declared.kind].item, detail: headOf(found) };
 }
 
-function words(labels: readonly string[], kind: number = KEYWORD): CompletionItem[] {
+function words(labels: readonly string[], kind: CompletionItemKind = KEYWORD): CompletionItem[] {
   return labels.map((label) => ({ label, kind }));
 }

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { ExecuteCommandRequest } from "vscode-languageserver-protocol/node";
 import { normalizeUri, pathOf, uriOf } from "../../../src/cli/lsp/uris.js";
 import { resolveUri } from "../../../src/steps/service/document.js";
+import { run } from "../../support/command.js";
 import { Editor } from "../../support/editor.js";
 import { temporaryFolder } from "../../support/files.js";
 
@@ -58,20 +59,42 @@ describe("a check in the editor", () => {
   });
 });
 
+describe("URIs", () => {
+  it("have one form for each file, which the language service also makes", () => {
+    const name = "(1) it's 100%*!+é~.steps";
+    const uri = uriOf(join(folder, name));
+    expect([normalizeUri(fileUri(name)), resolveUri(uriOf(join(folder, "a")), name)]).toEqual([uri, uri]);
+    expect(pathOf(uri.replace("file://", "file://localhost"))).toBe(join(folder, name));
+    for (const other of [`${uri}?old`, `${uri}%2Fa`, "untitled:a"]) expect(pathOf(other)).toBeUndefined();
+  });
+});
+
 describe("URIs on Windows", () => {
+  /** Calls a function in a process of its own, because the library looks at the platform when it is loaded. */
+  function onWindows(name: "normalizeUri" | "pathOf" | "uriOf", text: string): string {
+    const script = `import path from "node:path";
+      import { syncBuiltinESMExports } from "node:module";
+      Object.defineProperty(process, "platform", { value: "win32" });
+      const { ${name} } = await import("./.modules/cli/lsp/uris.js");
+      path.resolve = path.win32.resolve;
+      syncBuiltinESMExports();
+      console.log(${name}(${JSON.stringify(text)}));`;
+    return run(process.execPath, ["--input-type=module", "-e", script]).stdout.trimEnd();
+  }
+
   it("have one form for each file", () => {
     const forms = ["file:///C:/a%20b/x+y.steps", "file:///c:/a b/x+y.steps", "file:///C%3A/a%20b/x%2By.steps"];
-    for (const uri of forms) expect(normalizeUri(uri, true)).toBe("file:///c%3A/a%20b/x%2By.steps");
+    for (const uri of forms) expect(onWindows("normalizeUri", uri)).toBe("file:///c%3A/a%20b/x%2By.steps");
   });
 
   it.each(["file://", "file:////", "file://///"])("name a share after %s", (start) => {
-    expect(pathOf(`${start}server/share/x.steps`, true)).toBe("\\\\server\\share\\x.steps");
-    expect(normalizeUri(`${start}server/share/x.steps`, true)).toBe("file://server/share/x.steps");
+    expect(onWindows("pathOf", `${start}server/share/x.steps`)).toBe("\\\\server\\share\\x.steps");
+    expect(onWindows("normalizeUri", `${start}server/share/x.steps`)).toBe("file://server/share/x.steps");
   });
 
   it.each(["\\\\server\\share\\a b\\", "c:\\100%\\"])("lead back to the files in %s", (at) => {
-    const uri = uriOf(`${at}a.steps`, true);
-    expect(pathOf(uri, true)).toBe(`${at}a.steps`);
-    expect(resolveUri(uri, "x+y.steps")).toBe(uriOf(`${at}x+y.steps`, true));
+    const uri = onWindows("uriOf", `${at}a.steps`);
+    expect(onWindows("pathOf", uri)).toBe(`${at}a.steps`);
+    expect(resolveUri(uri, "x+y.steps")).toBe(onWindows("uriOf", `${at}x+y.steps`));
   });
 });
