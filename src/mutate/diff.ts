@@ -1,16 +1,18 @@
-import { LINE_END, type Source } from "../base/source.js";
+/* Shows what a mutant changes, for a terminal or for `patch`: `- x := x + 1`, then `+ x := x - 1`. */
+import { createTwoFilesPatch, FILE_HEADERS_ONLY } from "diff";
+import type { Source } from "../base/source.js";
 import { sanitize } from "../report/printable-text.js";
 import type { Style } from "../report/style.js";
 import type { Mutant } from "./mutant.js";
 
 const TAB_WIDTH = 8;
 
-/** Returns the lines that a mutant removes and adds, with their ends. `first` is the number of the first one. */
+/** Returns the lines that a mutant removes and adds, with their ends. */
 function changedLines(source: Source, { span, replacement }: Mutant) {
   const first = source.lineOf(span.start);
   const before = source.text.slice(source.lineStart(first), span.start);
   const after = source.text.slice(span.end, source.lineStart(source.lineOf(span.end) + 1));
-  return { first, removed: linesOf(before + source.slice(span) + after), added: linesOf(before + replacement + after) };
+  return { removed: linesOf(before + source.slice(span) + after), added: linesOf(before + replacement + after) };
 }
 
 function linesOf(text: string): readonly string[] {
@@ -32,14 +34,8 @@ function expandTabs(line: string): string {
 }
 
 /** Returns a unified diff with one line of context, for `patch`. */
-export function formatPatch(source: Source, mutant: Mutant): string {
-  const { first, removed, added } = changedLines(source, mutant);
-  const context = (line: number) =>
-    line < 1 ? [] : linesOf(source.text.slice(source.lineStart(line), source.lineStart(line + 1)));
-  const [above, below] = [context(first - 1), context(first + removed.length)];
-  const range = (lines: readonly string[]) => `${first - above.length},${above.length + lines.length + below.length}`;
-  const marked = (mark: string, lines: readonly string[]): string =>
-    lines.map((line) => mark + line + (LINE_END.test(line) ? "" : "\n\\ No newline at end of file\n")).join("");
-  const head = `--- ${source.name}\n+++ ${source.name}\n@@ -${range(removed)} +${range(added)} @@\n`;
-  return head + marked(" ", above) + marked("-", removed) + marked("+", added) + marked(" ", below);
+export function formatPatch({ name, text }: Source, { span, replacement }: Mutant): string {
+  const changed = text.slice(0, span.start) + replacement + text.slice(span.end);
+  const options = { context: 1, headerOptions: FILE_HEADERS_ONLY };
+  return createTwoFilesPatch(name, name, text, changed, undefined, undefined, options);
 }

@@ -1,3 +1,5 @@
+import ansi, { type CSPair } from "ansi-styles";
+
 /**
  * Highlights parts of a report. `place`: names of steps and places in files. `changed`: what changed. `weak`: an
  * invariant that is not inductive. The caller decides whether to use colours; `plain` adds nothing.
@@ -19,19 +21,21 @@ export const plain: Style = {
   changed: same,
 };
 
-/** Returns a function that puts a text between two codes of ECMA-48 (SGR). */
-const paint = (on: number, off: number) => (text: string) => text && `\u001b[${on}m${text}\u001b[${off}m`;
-const bold = paint(1, 22);
+const paint =
+  ({ open, close }: CSPair) =>
+  (text: string) =>
+    text && open + text + close;
+const bold = paint(ansi.bold);
 
 export const coloured: Style = {
   strong: bold,
-  faint: paint(2, 22),
-  good: paint(32, 39),
-  bad: (text) => bold(paint(31, 39)(text)),
-  caution: paint(33, 39),
-  weak: (text) => bold(paint(35, 39)(text)),
-  place: paint(36, 39),
-  changed: paint(33, 39),
+  faint: paint(ansi.dim),
+  good: paint(ansi.green),
+  bad: (text) => bold(paint(ansi.red)(text)),
+  caution: paint(ansi.yellow),
+  weak: (text) => bold(paint(ansi.magenta)(text)),
+  place: paint(ansi.cyan),
+  changed: paint(ansi.yellow),
 };
 
 export function withoutStyle(text: string): string {

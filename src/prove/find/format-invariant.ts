@@ -1,3 +1,4 @@
+import { groupBy } from "../../report/plain-data.js";
 import { nestingOf, scan } from "../../steps/syntax/tokens.js";
 import { sizeOfText } from "../vocabulary/atom.js";
 import { formatImplication, type Lemma } from "./lemma.js";
@@ -38,12 +39,6 @@ export function conjunctsOf(formula: string): string[] {
   const and = outer.find(({ text }) => text === "and");
   if (!and || (loose && (loose.start < and.start || !["forall", "exists"].includes(loose.text)))) return [line];
   return [line.slice(0, and.start), line.slice(and.start + and.text.length)].flatMap(conjunctsOf);
-}
-
-function groupBy(lemmas: readonly Lemma[], keyOf: (lemma: Lemma) => string): Map<string, Lemma[]> {
-  const groups = new Map<string, Lemma[]>();
-  for (const lemma of lemmas) groups.set(keyOf(lemma), [...(groups.get(keyOf(lemma)) ?? []), lemma]);
-  return groups;
 }
 
 function mergeImplications(lemmas: readonly Lemma[]): string[] {
