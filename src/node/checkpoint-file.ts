@@ -1,11 +1,9 @@
-import { closeSync, fsyncSync, openSync, readSync, statSync, writeSync } from "node:fs";
-import { dirname } from "node:path";
+import { closeSync, openSync, readSync, statSync, writeSync } from "node:fs";
 import { Packr } from "msgpackr";
 import { fromReleased } from "../engine/remarks/released-fields.js";
 import type { CheckResult } from "../engine/result.js";
 import type { Checkpoint, SearchHead, Snapshot } from "../search/packed/checkpoint.js";
-import { replaceFile, withOpenFile } from "./atomic-write.js";
-import { attempt } from "./attempt.js";
+import { replaceCheckpoint } from "./checkpoint-drafts.js";
 import { BlockReader, BlockWriter, DamagedFile } from "./checksummed-blocks.js";
 import {
   type CallError,
@@ -51,13 +49,9 @@ export function spareOf(path: string): string {
  */
 export function saveCheckpoint(path: string, head: Omit<SavedHead, "search">, search: Snapshot): string | undefined {
   try {
-    const write = (file: number): void => {
-      writeAll(file, { ...head, search: search.head }, search.pieces(true));
-      fsyncSync(file);
-    };
-    replaceFile(path, write, { mode: 0o600, spare: spareOf(path) });
-    // Syncing the folder makes the new name durable. Not every system supports it.
-    attempt(() => withOpenFile(dirname(path), "r", fsyncSync));
+    replaceCheckpoint(path, spareOf(path), (file) =>
+      writeAll(file, { ...head, search: search.head }, search.pieces(true)),
+    );
     return undefined;
   } catch (error) {
     const code = errorCode(error);

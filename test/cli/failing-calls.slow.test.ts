@@ -45,7 +45,7 @@ function failingOnce(
     const outcome = run(process.execPath, [builtCommand(), ...args], { cwd, env });
     const call = existsSync(env.FAILED_CALL) ? readFileSync(env.FAILED_CALL, "utf8") : undefined;
     look(outcome, cwd, call);
-    expect(readdirSync(cwd).filter((name) => name.endsWith(".tmp"))).toEqual([]);
+    expect(readdirSync(cwd).filter((name) => /\.(tmp|\d+)$/.test(name))).toEqual([]);
     for (const folder of [cwd, own]) rmSync(folder, { recursive: true });
     if (call === undefined) return failed;
     failed.push(call);

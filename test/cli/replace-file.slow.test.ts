@@ -1,8 +1,9 @@
-import { chmodSync, chownSync, lstatSync, readdirSync, readFileSync, statSync, symlinkSync } from "node:fs";
+import { chmodSync, chownSync, fstatSync, lstatSync, readdirSync, readFileSync, statSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, type TestContext } from "vitest";
 import { replaceFile, writeFully } from "../../src/node/atomic-write.js";
-import { everystep, needs, run } from "../support/command.js";
+import { refuseUnwritable } from "../../src/node/files.js";
+import { builtCommand, everystep, needs, run } from "../support/command.js";
 import { folderWith, light } from "./specs.js";
 
 needs("command", "validators");
@@ -55,7 +56,7 @@ describe("a file that is replaced", () => {
     expect([status, stderr]).toEqual([2, "error E0710: `out` cannot be written (ELOOP)\n"]);
   });
 
-  it("is written in its place if its folder takes no other file", () => {
+  it("is refused before the work, and stays as it is, if its folder takes no other file", () => {
     const isRoot = process.getuid?.() === 0;
     const cwd = folderWith({ "in/a.txt": "old, and longer" });
     chmodSync(cwd, 0o755);
@@ -63,13 +64,31 @@ describe("a file that is replaced", () => {
     chmodSync(join(cwd, "in"), 0o555);
     if (isRoot) process.seteuid?.(65534);
     try {
-      replaceFile(join(cwd, "in/a.txt"), write("new"));
+      expect(() => refuseUnwritable(join(cwd, "in/a.txt"))).toThrow("EACCES");
+      expect(() => replaceFile(join(cwd, "in/a.txt"), write("new"))).toThrow("EACCES");
     } finally {
       if (isRoot) process.seteuid?.(0);
       chmodSync(join(cwd, "in"), 0o755);
     }
-    expect(readFileSync(join(cwd, "in/a.txt"), "utf8")).toBe("new");
+    expect(readFileSync(join(cwd, "in/a.txt"), "utf8")).toBe("old, and longer");
     expect(readdirSync(join(cwd, "in"))).toEqual(["a.txt"]);
+  });
+
+  it("is private from its first byte, if it has to be", () => {
+    const path = join(folderWith({ "a.run": "old" }), "a.run");
+    chmodSync(path, 0o666);
+    const modes: number[] = [];
+    replaceFile(path, (file) => modes.push(fstatSync(file).mode & 0o777), { isPrivate: true });
+    expect([...modes, statSync(path).mode & 0o777]).toEqual([0o600, 0o600]);
+  });
+
+  it("is as it was if the system takes only a part of the new content", () => {
+    const long = crooked + "// A comment.\n".repeat(300);
+    const cwd = folderWith({ "a.steps": long });
+    const script = `ulimit -f 2; "$1" "$2" fmt a.steps`;
+    const { status, stderr } = run("bash", ["-c", script, "bash", process.execPath, builtCommand()], { cwd });
+    expect([status, stderr]).toEqual([2, expect.stringContaining("EFBIG")]);
+    expect([readdirSync(cwd), readFileSync(join(cwd, "a.steps"), "utf8")]).toEqual([["a.steps"], long]);
   });
 
   it("is as it was if the new content cannot be written", () => {

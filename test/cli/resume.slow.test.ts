@@ -159,7 +159,7 @@ describe("a check that is killed", () => {
       "a.steps": "spec A\ninvariant I: true\ndone when true",
       ...Object.fromEntries(planted),
     });
-    everystep(["check", "a.steps", "--out", "a.run"], { cwd: folder });
+    everystep(["check", "a.steps", "--checkpoint", "a.run"], { cwd: folder });
     expect(drafts(folder).sort()).toEqual(kept);
   });
 });
