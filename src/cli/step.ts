@@ -1,6 +1,6 @@
 import { createInterface } from "node:readline";
 import { Readable } from "node:stream";
-import { TextDecoder } from "node:util";
+import { UNDECODABLE } from "../base/source.js";
 import { toReleasedCheck } from "../engine/remarks/released-fields.js";
 import { firstRunOf } from "../explore/first-run.js";
 import { replay } from "../explore/replay.js";
@@ -11,8 +11,8 @@ import { Walk } from "../explore/walk.js";
 import { isWalkResult, walkResult } from "../explore/walk-result.js";
 import type { Visit } from "../explore/walk-text.js";
 import { filesOf, inputsOf, type SpecOptions } from "../node/compile-file.js";
-import { noTrace, runOfOtherSpec } from "../node/errors.js";
-import { utf16Of } from "../node/files.js";
+import { decodeStream } from "../node/decode-text.js";
+import { noTrace, runOfOtherSpec, undecodableLine } from "../node/errors.js";
 import { refuseOutput, SAVED_RUN } from "../node/outputs.js";
 import { formatSavedVariables, loadRun, saveRun } from "../node/saved-run.js";
 import { withoutUnreadVariables } from "../node/unread-variables.js";
@@ -56,9 +56,15 @@ export async function runStep(path: string, command: StepCommand): Promise<ExitS
   return process.stdin.isTTY ? runInteractively(walk) : runPiped(walk);
 }
 
+/** An expression of either language may end with a comment, whose encoding does not matter. */
+const COMMENT = /(\/\/|\\\*|\(\*).*/;
+
 async function runPiped(walk: Walk): Promise<ExitStatus> {
   let hasError = false;
-  for await (const line of createInterface({ input: Readable.from(decode(process.stdin)) })) {
+  let number = 0;
+  for await (const line of createInterface({ input: Readable.from(decodeStream(process.stdin)) })) {
+    number += 1;
+    if (line.replace(COMMENT, "").includes(UNDECODABLE)) throw undecodableLine(`line ${number} of the input`);
     writeOut(`\n${PROMPT}${line.trim()}\n`);
     const { text, isError, isEnd } = await walk.answer(line);
     writeOut(text);
@@ -66,15 +72,6 @@ async function runPiped(walk: Walk): Promise<ExitStatus> {
     if (isEnd) break;
   }
   return hasError ? status.wrong : status.holds;
-}
-
-/** Decodes a script while it arrives, because a program may wait for each answer. */
-async function* decode(chunks: AsyncIterable<Buffer>): AsyncGenerator<string> {
-  let decoder: TextDecoder | undefined;
-  for await (const chunk of chunks) {
-    decoder ??= new TextDecoder(utf16Of(chunk));
-    yield decoder.decode(chunk, { stream: true });
-  }
 }
 
 async function runInteractively(walk: Walk): Promise<ExitStatus> {

@@ -1,5 +1,8 @@
 import { limits } from "../base/limits.js";
+import { UNDECODABLE } from "../base/source.js";
 import { attempt } from "../node/attempt.js";
+import { decodeStream } from "../node/decode-text.js";
+import { undecodableLine } from "../node/errors.js";
 import { groupDigits } from "../report/phrases.js";
 import { sanitize, truncate } from "../report/printable-text.js";
 import { hintFor, malformedLog, quote, unknownInLog } from "./errors.js";
@@ -56,7 +59,7 @@ export async function* readLog(log: LogSource): AsyncGenerator<Iterable<Entry>> 
       if (text !== "") yield parseLine(text, number, log);
     }
   }
-  for await (const text of decode(log.chunks)) {
+  for await (const text of decodeStream(log.chunks)) {
     const hasBreak = /[\r\n]/.test(text);
     rest += text;
     if (isItf === undefined && (/^\s*\{\s*"[^"]*"\s*:/.test(rest) || rest.trimStart().length > SNIFFED))
@@ -74,14 +77,11 @@ export async function* readLog(log: LogSource): AsyncGenerator<Iterable<Entry>> 
   yield isItf ? parseItf(rest, log) : entriesOf(rest.split(/\r\n|\n|\r/));
 }
 
-/** Decodes UTF-8, or UTF-16 after its byte order mark. */
-async function* decode(chunks: LogSource["chunks"]): AsyncGenerator<string> {
-  let decoder: InstanceType<typeof TextDecoder> | undefined;
-  for await (const chunk of chunks) {
-    decoder ??= new TextDecoder(chunk[0] === 0xff ? "utf-16le" : chunk[0] === 0xfe ? "utf-16be" : "utf-8");
-    yield decoder.decode(chunk, { stream: true });
-  }
-  yield decoder?.decode() ?? "";
+/** Invalid bytes could make two strings equal. They do no harm in what is ignored. */
+function refuseUndecodable(entry: Entry, name: string): Entry {
+  const { action, args, state } = entry;
+  if (JSON.stringify([action, args, state]).includes(UNDECODABLE)) throw undecodableLine(placeOf(entry, name));
+  return entry;
 }
 
 function without(members: Members, ignore: readonly string[] = []): Members {
@@ -112,7 +112,8 @@ function parseLine(text: string, number: number, { name, ignore }: LogSource): E
   if (args !== undefined && typeof args !== "object") throw malformed("`args` is neither an object nor an array");
   if (state !== undefined && !isObject(state)) throw malformed("`state` is not an object");
   const named = isObject(args) ? without(args, ignore) : (args as readonly unknown[] | undefined);
-  return { number, isItf: false, text: () => text, action, args: named, state: state && without(state, ignore) };
+  const entry = { number, isItf: false, text: () => text, action, args: named, state: state && without(state, ignore) };
+  return text.includes(UNDECODABLE) ? refuseUndecodable(entry, name) : entry;
 }
 
 function* parseItf(text: string, { name, ignore }: LogSource): Generator<Entry> {
@@ -128,6 +129,7 @@ function* parseItf(text: string, { name, ignore }: LogSource): Generator<Entry> 
     throw malformedLog(place, "it begins like ITF, but is not JSON", sanitize(String(error)));
   }
   if (!Array.isArray(states)) throw malformedLog(sanitize(name), "it begins like ITF, but has no array `states`");
+  const hasUndecodable = text.includes(UNDECODABLE);
   for (const [number, each] of states.entries()) {
     const malformed = (problem: string) => malformedLog(placeOf({ number, isItf: true }, name), problem);
     if (!isObject(each)) throw malformed("it is not an object");
@@ -149,6 +151,7 @@ function* parseItf(text: string, { name, ignore }: LogSource): Generator<Entry> 
       throw malformed("two variables of different modules have the same name");
     const [named, state] = [args, variables].map((entries) => without(Object.fromEntries(entries), ignore));
     const step = number === 0 ? { action: undefined, args: undefined } : { action, args: named };
-    yield { number, isItf: true, text: () => JSON.stringify(each), ...step, state };
+    const entry = { number, isItf: true, text: () => JSON.stringify(each), ...step, state };
+    yield hasUndecodable ? refuseUndecodable(entry, name) : entry;
   }
 }

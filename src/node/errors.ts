@@ -56,10 +56,19 @@ export function binaryFile(path: string): CallError {
 }
 
 /** `offset`: that of the first invalid byte. */
-export function notUtf8(path: string, offset: number): CallError {
+export function notText(path: string, encoding: string, offset: number): CallError {
   return callError(
     NOT_UTF8,
-    `\`${path}\` is not UTF-8: the byte at offset ${offset} is not part of any character`,
+    `\`${path}\` is not ${encoding}: the byte at offset ${offset} is not part of any character`,
+    "save it with the encoding UTF-8",
+  );
+}
+
+/** `place`: `line 3 of app.log`. */
+export function undecodableLine(place: string): CallError {
+  return callError(
+    NOT_UTF8,
+    `${place} has a byte that is not part of any character`,
     "save it with the encoding UTF-8",
   );
 }

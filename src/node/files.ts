@@ -1,4 +1,3 @@
-import { isUtf8 } from "node:buffer";
 import {
   accessSync,
   closeSync,
@@ -20,6 +19,7 @@ import { suggest } from "../base/suggest.js";
 import { languageOfFile } from "../engine/language.js";
 import { followLinks, isOpenAs, type ReplaceOptions, replaceFile, writeFully } from "./atomic-write.js";
 import { attempt } from "./attempt.js";
+import { decodeLoosely, isValid, REPLACEMENT, refuseInvalid } from "./decode-text.js";
 import {
   absolutePath,
   binaryFile,
@@ -31,7 +31,6 @@ import {
   folderGiven,
   folderNotFound,
   noSpecs,
-  notUtf8,
   otherCase,
   outsideRoot,
   tooLarge,
@@ -53,7 +52,7 @@ type OnSize = (bytes: number) => void;
  */
 export function readSpec(path: string): string {
   const bytes = readBytes(path, limits.fileSize.value);
-  return refuseEmpty(decodeText(bytes, path, languageOfFile(path) === "tla" ? decodeTla : decodeUtf8), path);
+  return refuseEmpty(languageOfFile(path) === "tla" ? decodeTla(bytes, path) : decodeStrictly(bytes, path), path);
 }
 
 export function refuseEmpty(text: string, path: string): string {
@@ -62,14 +61,27 @@ export function refuseEmpty(text: string, path: string): string {
 }
 
 export function readText(path: string, limit: number = limits.fileSize.value, onSize?: OnSize): string {
-  return decodeText(readBytes(path, limit, onSize), path, decodeUtf8);
+  return decodeStrictly(readBytes(path, limit, onSize), path);
 }
 
-function decodeText(bytes: Buffer, path: string, decode: typeof decodeUtf8): string {
-  const utf16 = utf16Of(bytes);
-  if (utf16 !== undefined) return new TextDecoder(utf16).decode(bytes);
-  if (bytes.includes(0)) throw binaryFile(path);
-  return decode(bytes, path);
+function decodeStrictly(bytes: Buffer, path: string): string {
+  const text = refuseBinary(decodeLoosely(bytes), path);
+  if (text.includes(REPLACEMENT)) refuseInvalid(bytes, path);
+  return text;
+}
+
+/**
+ * Accepts comments in another encoding, as TLC does. Invalid bytes could make two strings equal, so those after a quote
+ * are marked, and the lexer refuses them if they are in a string. The others become U+FFFD, as checkpoints expect.
+ */
+function decodeTla(bytes: Buffer, path: string): string {
+  const text = refuseBinary(decodeLoosely(bytes), path);
+  return isValid(bytes) ? text : text.replace(/"[^\n]*/g, (rest) => rest.replaceAll(REPLACEMENT, UNDECODABLE));
+}
+
+function refuseBinary(text: string, path: string): string {
+  if (text.includes("\0")) throw binaryFile(path);
+  return text;
 }
 
 /**
@@ -144,32 +156,6 @@ function findLikelyModule(folder: string): string | undefined {
   const modules = names.filter((name) => hasEnding(name, ".tla"));
   const likely = modules.find((name) => names.includes(name.replace(/tla$/i, "cfg"))) ?? modules[0];
   return likely === undefined ? undefined : join(folder, likely);
-}
-
-/** Returns the encoding that a byte order mark of UTF-16 names. Some editors and shells of Windows write one. */
-export function utf16Of(bytes: Buffer): string | undefined {
-  return { fffe: "utf-16le", feff: "utf-16be" }[bytes.toString("hex", 0, 2)];
-}
-
-function decodeUtf8(bytes: Buffer, path: string): string {
-  if (!isUtf8(bytes)) throw notUtf8(path, firstInvalidByte(bytes));
-  return new TextDecoder().decode(bytes);
-}
-
-/**
- * Accepts comments in another encoding, as TLC does. Invalid bytes could make two strings equal, so those after a quote
- * are marked, and the lexer refuses them if they are in a string. The others become U+FFFD, as checkpoints expect.
- */
-function decodeTla(bytes: Buffer): string {
-  const text = new TextDecoder().decode(bytes);
-  return isUtf8(bytes) ? text : text.replace(/"[^\n]*/g, (rest) => rest.replaceAll("\ufffd", UNDECODABLE));
-}
-
-/** Returns the offset of the first byte that is not valid UTF-8. */
-function firstInvalidByte(bytes: Buffer): number {
-  const reencoded = Buffer.from(bytes.toString("utf8"), "utf8");
-  const at = bytes.findIndex((byte, index) => byte !== reencoded[index]);
-  return at < 0 ? bytes.length : at;
 }
 
 /**
@@ -252,8 +238,10 @@ export function refuseUnwritable(path: string): void {
     if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) throw folderNotFound(path, folder);
     const existing = statSync(path, { throwIfNoEntry: false });
     if (existing?.isDirectory()) throw folderGiven(path);
-    if (existing === undefined) accessSync(folder, constants.W_OK | constants.X_OK);
-    else accessSync(path, constants.W_OK);
+    if (existing !== undefined) accessSync(path, constants.W_OK);
+    // A file is replaced by a draft in its folder.
+    const needsDraft = existing === undefined || (existing.isFile() && !isStandardOutput(path));
+    if (needsDraft) accessSync(dirname(followLinks(path)), constants.W_OK | constants.X_OK);
   });
 }
 

@@ -3,6 +3,7 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, parse, resolve } from "node:path";
 import { limits } from "../base/limits.js";
 import { attempt } from "./attempt.js";
+import { decodeLoosely } from "./decode-text.js";
 import { filesBeside, hasEnding, withActualEnding } from "./file-names.js";
 
 const COMMENTS = /\\\*.*|\(\*[\s\S]*?(?:\*\)|$)/g;
@@ -10,7 +11,7 @@ const FIRST_WORD = /^\W*(SPECIFICATION|INIT|NEXT|CONSTANT|INVARIANT|PROPERT(Y|IE
 
 /** Reads leniently, so that a stray file is no error, and a wrong encoding hides no expectation. */
 export function peek(path: string): string {
-  return attempt(() => readFileSync(path, "utf8").replaceAll("\0", "")) ?? "";
+  return attempt(() => decodeLoosely(readFileSync(path)).replaceAll("\0", "")) ?? "";
 }
 
 /** True for a file with the text of a configuration, but another ending. */

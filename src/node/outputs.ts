@@ -2,8 +2,9 @@ import { readSync, statSync } from "node:fs";
 import { beginsAsSpec, specOfPart } from "../steps/compile.js";
 import { followLinks, withOpenFile } from "./atomic-write.js";
 import { attempt } from "./attempt.js";
+import { decodeLoosely } from "./decode-text.js";
 import { type CallError, cannotWrite, foreignFile } from "./errors.js";
-import { isSameFile, isStandardOutput, orCannotWrite, refuseUnwritable, utf16Of } from "./files.js";
+import { isSameFile, isStandardOutput, orCannotWrite, refuseUnwritable } from "./files.js";
 
 /*
  * Decides what an output may replace. Only the commands whose job is to write a spec do without it: `fmt`, `new`,
@@ -59,6 +60,5 @@ function isSpecText(text: string): boolean {
 
 function readStart(file: number): string {
   const buffer = Buffer.alloc(START_BYTES);
-  const bytes = buffer.subarray(0, readSync(file, buffer));
-  return new TextDecoder(utf16Of(bytes)).decode(bytes);
+  return decodeLoosely(buffer.subarray(0, readSync(file, buffer)));
 }

@@ -11,7 +11,8 @@ const read = (path: string): string => readFileSync(join(root, path), "utf8");
 
 const checker = ["get-east-asian-width", "immutable", "ohm-js"];
 const protocol = ["vscode-jsonrpc", "vscode-languageserver-protocol", "vscode-languageserver-types"];
-const command = [...checker, ...protocol, "aws4fetch", "commander", "msgpackr", "vscode-languageserver"];
+const plumbing = ["@exodus/bytes", "ansi-styles", "diff", "signal-exit", "vscode-uri", "write-file-atomic"];
+const command = [...checker, ...protocol, ...plumbing, "aws4fetch", "commander", "msgpackr", "vscode-languageserver"];
 const explorer = [
   ...checker,
   ...["autocomplete", "commands", "language", "lint", "search", "state", "view"].map((name) => `@codemirror/${name}`),

@@ -5,6 +5,7 @@ import { isAbsolutePath, relativePath } from "../../../src/base/sources/paths.js
 import { pairOf, partnersOf, readModel } from "../../../src/cli/lsp/tla-models.js";
 import { languageOfFile } from "../../../src/engine/language.js";
 import { attempt } from "../../../src/node/attempt.js";
+import { decodeLoosely } from "../../../src/node/decode-text.js";
 import { fetchTexts, type Texts } from "../../../src/steps/syntax/spec-graph.js";
 
 export const SPEC_FILES = "**/*.{steps,tla,cfg}";
@@ -27,7 +28,7 @@ export async function readSpecFiles(document: TextDocument, model: string | unde
 /** Returns the text of an open document, or else that of its file. */
 export function readText(path: string): string | undefined {
   const open = workspace.textDocuments.find(({ uri }) => uri.scheme === "file" && uri.fsPath === path);
-  return open?.getText() ?? attempt(() => new TextDecoder().decode(readFileSync(path)));
+  return open?.getText() ?? attempt(() => decodeLoosely(readFileSync(path)));
 }
 
 function readModules(path: string, partner: string | undefined): SpecFiles {

@@ -16,6 +16,7 @@ import {
   workspace,
 } from "vscode";
 import type { CheckReport } from "../../../src/cli/lsp/protocol.js";
+import { decodeLoosely } from "../../../src/node/decode-text.js";
 import { specOfPart } from "../../../src/steps/syntax/references.js";
 
 /** Diagnostics of this severity are failures. 2 is a finding. */
@@ -53,7 +54,7 @@ export function testModels(startServer: () => Promise<void>): Disposable {
 }
 
 async function list(controller: TestController, uri: Uri): Promise<void> {
-  const lines = new TextDecoder().decode(await workspace.fs.readFile(uri)).split("\n");
+  const lines = decodeLoosely(await workspace.fs.readFile(uri)).split("\n");
   const models = lines.flatMap((text, line) => {
     const [, start = "", name] = /^(\s*model\s+)(\p{L}[\p{L}\p{M}\d_]*)(?=\s*(?:\{|with\b|\/\/|$))/u.exec(text) ?? [];
     if (name === undefined) return [];

@@ -1,8 +1,8 @@
-import { isUtf8 } from "node:buffer";
 import { existsSync } from "node:fs";
 import { limits } from "../../base/limits.js";
 import { Source } from "../../base/source.js";
 import { loadTla, type Rewritten } from "../../languages.js";
+import { decodeForEditing } from "../../node/decode-text.js";
 import { CallError } from "../../node/errors.js";
 import { withActualEnding } from "../../node/file-names.js";
 import { readBytes, refuseUnwritable, writeOutput } from "../../node/files.js";
@@ -30,7 +30,7 @@ async function translateFile({ stem, unixEOL, ...options }: PcalFlags): Promise<
   const configPath = withActualEnding(`${stem}.cfg`);
   const oldPath = `${stem}.old`;
   const bytes = readBytes(path, limits.fileSize.value);
-  const module = decode(bytes);
+  const module = decodeForEditing(bytes, path);
   const source = new Source(path, module.text);
   const { rewritten, diagnostics } = (await loadTla()).rewriteModule(module.text, options);
   if (diagnostics.length > 0) writeError(formatDiagnostics(diagnostics, source, styleFor(process.stderr)));
@@ -38,7 +38,8 @@ async function translateFile({ stem, unixEOL, ...options }: PcalFlags): Promise<
   const ended = (text: string): string => (unixEOL ? text.replace(/\r\n?/g, "\n") : text);
   const outputs = new Map([[path, module.encode(ended(rewritten.module))]]);
   if (!rewritten.options.nocfg) {
-    const config = decode(existsSync(configPath) ? readBytes(configPath, limits.fileSize.value) : Buffer.of());
+    const configBytes = existsSync(configPath) ? readBytes(configPath, limits.fileSize.value) : Buffer.of();
+    const config = decodeForEditing(configBytes, configPath);
     outputs.set(configPath, config.encode(ended(rewritten.configure(config.text))));
   }
   for (const file of outputs.keys()) refuseUnwritable(file);
@@ -62,16 +63,4 @@ function formatLabels({ addedLabels, options }: Rewritten, source: Source): stri
     return `  ${name} at line ${line}, column ${column}\n`;
   });
   return `The following ${lines.length === 1 ? "label was" : "labels were"} added:\n${lines.join("")}`;
-}
-
-/** `encode` uses the encoding and the byte order mark of the file. Latin-1 keeps the bytes of any other code page. */
-function decode(bytes: Buffer): { readonly text: string; encode(text: string): Buffer } {
-  const [mark = ""] = /^(fffe|feff|efbbbf)/.exec(bytes.toString("hex", 0, 3)) ?? [];
-  const isWide = mark.length === 4 && bytes.length % 2 === 0;
-  const encoding = isWide ? "utf16le" : isUtf8(bytes) ? "utf8" : "latin1";
-  const ordered = (part: Buffer): Buffer => (isWide && mark === "feff" ? Buffer.from(part).swap16() : part);
-  return {
-    text: ordered(bytes.subarray(mark.length / 2)).toString(encoding),
-    encode: (text) => Buffer.concat([Buffer.from(mark, "hex"), ordered(Buffer.from(text, encoding))]),
-  };
 }
