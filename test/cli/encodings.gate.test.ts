@@ -55,7 +55,10 @@ describe("a text", () => {
 });
 
 describe("Latin-1", () => {
-  const spec = 'spec A\nvar s: {"é", "a"} = "a"\naction Set { s := "é" }\n';
+  const files = {
+    "A.tla": '---- MODULE A ----\nVARIABLE s\nInit == s = "a"\nSet == s\' = "é"\nNext == Set\n====\n',
+    "A.cfg": "INIT Init NEXT Next",
+  };
   const message = (place: string) => `error E0705: ${place} has a byte that is not part of any character`;
 
   it.each([
@@ -64,15 +67,15 @@ describe("Latin-1", () => {
     ['{"#meta": {"by": "\xe9"}, "states": [{"s": "a"}]}', undefined],
     ['{"states": [{"s": "a"}, {"s": "\xe9"}]}', "state 1 of a.log"],
   ])("in a log is refused where it is compared: %#", (log, place) => {
-    const cwd = folderWith({ "a.steps": spec, "a.log": latin(log) });
-    const { status, stderr } = everystep(["conform", "a.steps", "a.log", "--ignore", "note"], { cwd });
+    const cwd = folderWith({ ...files, "a.log": latin(log) });
+    const { status, stderr } = everystep(["conform", "A.tla", "a.log", "--ignore", "note"], { cwd });
     expect([status, stderr.split("\n")[0]]).toEqual(place === undefined ? [0, ""] : [2, message(place)]);
   });
 
   it("in the input of `step` is refused outside a comment", () => {
-    const input = latin('expect s == "a" // \xe9\nexpect s != "\xe9"\n');
-    const options = { cwd: folderWith({ "a.steps": spec }), input, encoding: "utf8" } as const;
-    const { status, stdout, stderr } = spawnSync(process.execPath, [builtCommand(), "step", "a.steps"], options);
+    const input = latin('expect s = "a" \\* \xe9\nexpect s # "\xe9"\n');
+    const options = { cwd: folderWith(files), input, encoding: "utf8" } as const;
+    const { status, stdout, stderr } = spawnSync(process.execPath, [builtCommand(), "step", "A.tla"], options);
     expect([status, stdout.match(/As expected/g)?.length]).toEqual([2, 1]);
     expect(stderr).toContain(message("line 2 of the input"));
   });

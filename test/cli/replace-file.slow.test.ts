@@ -64,7 +64,8 @@ describe("a file that is replaced", () => {
     chmodSync(join(cwd, "in"), 0o555);
     if (isRoot) process.seteuid?.(65534);
     try {
-      expect(() => refuseUnwritable(join(cwd, "in/a.txt"))).toThrow("EACCES");
+      // `access` asks for the real user, who is still root.
+      if (!isRoot) expect(() => refuseUnwritable(join(cwd, "in/a.txt"))).toThrow("EACCES");
       expect(() => replaceFile(join(cwd, "in/a.txt"), write("new"))).toThrow("EACCES");
     } finally {
       if (isRoot) process.seteuid?.(0);
