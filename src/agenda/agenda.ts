@@ -1,8 +1,8 @@
 import { present } from "../base/present.js";
+import { type Clock, mustYield, startClock } from "../check/clock.js";
 import type { InternalOptions } from "../check/options.js";
 import type { Profile } from "../check/outcome/profile.js";
 import { shortestFailureIn } from "../check/outcome/trace.js";
-import { type Clock, startClock } from "../check/progress.js";
 import type { PausedSearch } from "../check/running/pauses.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
@@ -228,8 +228,8 @@ export class Agenda {
     if (this.ending !== undefined || entry.turns.isOver) return false;
     entry.credit = Math.min(entry.credit, entry.isDue?.() === false ? 0 : this.#shareOf(entry) * work);
     if (entry.credit <= 0) return false;
-    const { signal, mustYield } = this.options;
-    return !signal?.aborted && this.clock.secondsLeft() !== 0 && !mustYield?.(this.first?.counts.states ?? 0);
+    const { signal, deadline } = this.options;
+    return !signal?.aborted && this.clock.secondsLeft() !== 0 && !mustYield(deadline, this.first?.counts.states ?? 0);
   }
 
   #entryOf(row: Row, task: Task): Entry {

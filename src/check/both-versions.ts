@@ -1,9 +1,9 @@
 /* Checks a PlusCal algorithm and the translation in its file, if they differ and nothing says which is meant. */
 import type { PlusCalUsed, Renewed } from "../base/pluscal.js";
 import type { CheckResult, Status } from "../engine/result.js";
+import { startClock, withTimeLimit } from "./clock.js";
 import { withRemarksOfOther } from "./outcome/carry-remarks.js";
 import { listUnrefuted, withUnfinished } from "./outcome/unfinished.js";
-import { startClock, withTimeLimit } from "./progress.js";
 
 /** A result, and the compilation that its spans and traces belong to. */
 export interface Checked<C> {

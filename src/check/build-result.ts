@@ -22,7 +22,7 @@ export interface ResultContext {
   /** Indices into `Outline.claims`. */
   readonly selected: readonly number[];
   readonly hasNamedClaims: boolean;
-  /** See `InternalOptions`. */
+  /** See `Role`. */
   readonly isVariant: boolean;
   readonly temporal: TemporalOutcomes;
   readonly unforced?: UnforcedCheck | undefined;

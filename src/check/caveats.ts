@@ -4,13 +4,13 @@ import type { Doubt, Question, QuestionContext } from "../engine/remarks/doubt.j
 import type { CheckResult } from "../engine/result.js";
 import { engineFactoryOf, languageOf } from "../languages.js";
 import { checkClaims } from "./check-claims.js";
+import { type Clock, startClock } from "./clock.js";
 import { isCutByCaller } from "./further/search-beside.js";
 import { SearchLog } from "./further/search-log.js";
 import { answerAll } from "./further/variant-search.js";
 import { searchWithoutView } from "./further/without-view.js";
 import type { Check, CheckOptions, InternalOptions } from "./options.js";
 import { withSmallStack } from "./outcome/unfinished.js";
-import { type Clock, startClock } from "./progress.js";
 import { simulate } from "./simulation/simulate.js";
 
 /** Returns the options of the first search of a check that has caveats. */

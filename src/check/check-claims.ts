@@ -1,11 +1,11 @@
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
 import { checkOnce } from "./check-once.js";
+import { startClock } from "./clock.js";
 import { SearchLog } from "./further/search-log.js";
 import { monitor } from "./monitor/monitored.js";
 import { MonitoredCheck } from "./monitor/monitored-check.js";
 import type { InternalOptions } from "./options.js";
-import { startClock } from "./progress.js";
 import { type InPause, runToEnd, type Searching } from "./running/pauses.js";
 
 /*

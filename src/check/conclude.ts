@@ -14,7 +14,7 @@ import { violatedInSearch } from "./outcome/claim-outcome.js";
 import { grantAcceptance } from "./outcome/grant-holds.js";
 import { profileOf } from "./outcome/profile.js";
 import { findPointsOfNoReturn, NO_CHOICES } from "./point-of-no-return.js";
-import type { ExploredCheck } from "./run-search.js";
+import type { ExploredCheck } from "./running/plan.js";
 import type { TemporalOutcomes } from "./temporal/claims.js";
 
 /** A check whose verdicts are final. */

@@ -3,7 +3,7 @@ import type { UnforcedCheck } from "../engine/remarks/doubt.js";
 import { reasonOf } from "../search/storage/memory-budget.js";
 import { claimOf } from "./outcome/claim-outcome.js";
 import { isGranted } from "./outcome/grant-holds.js";
-import type { ExploredCheck } from "./run-search.js";
+import type { ExploredCheck } from "./running/plan.js";
 import { runToEnd } from "./temporal/check-temporal.js";
 
 const ENDS = { stopped: "was stopped", memory: "ran out of memory", disk: "could not use the disk" };

@@ -3,9 +3,9 @@ import type { Engine, Refused } from "../engine/engine.js";
 import { NO_PLACE, type Slowdown, WIDE_STEP } from "../engine/note.js";
 import { excerptOf, type Outline } from "../engine/outline.js";
 import type { WideStep } from "../engine/search-counters.js";
-import type { InternalOptions } from "./options.js";
+import type { Session } from "./options/session.js";
 import type { PreparedCheck } from "./prepare.js";
-import type { SearchPlan } from "./run-search.js";
+import type { SearchPlan } from "./running/plan.js";
 import type { StartedSearch } from "./search.js";
 import { DISABLED } from "./symmetry-reduction.js";
 
@@ -29,7 +29,7 @@ export function reportLosses<S>(check: PreparedCheck<S>, plan: SearchPlan<S>, st
 }
 
 /** Reports the loss of workers that the user has asked for. */
-export function reportDismissal({ wantedWorkers = 1, onSlowdown }: InternalOptions, model: Outline): void {
+export function reportDismissal({ wantedWorkers = 1, onSlowdown }: Session, model: Outline): void {
   const message = "the states need the memory of the threads, so one worker goes on alone";
   if (wantedWorkers > 1) onSlowdown?.({ code: "search slowed", name: "workers", message, span: NO_PLACE }, model);
 }

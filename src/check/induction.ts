@@ -21,23 +21,6 @@ import type { TemporalOutcomes } from "./temporal/claims.js";
  * has visited all initial states.
  */
 
-export interface InductOptions {
-  /** Number of random states to check. Default: all type-correct states, or a sample if a type is too large. */
-  readonly samples?: number | undefined;
-  /** Seed of the samples, of which the lowest 32 bits count. Default 1. */
-  readonly seed?: number | undefined;
-  /** Called before the first type-correct state is built, and then about twenty times a second. */
-  readonly onProgress?: ((progress: InductionProgress) => void) | undefined;
-}
-
-export interface InductionProgress {
-  /** Number of states that the types allow; undefined if there are infinitely many. */
-  readonly typeCorrect: number | undefined;
-  readonly samples: number | undefined;
-  readonly satisfying: number;
-  readonly steps: number;
-}
-
 /** Maximum number of choices for one claim in a check. `induct` has no limit. */
 const MAX_CHOICES = 5_000_000;
 const SAMPLES = 10_000;

@@ -1,4 +1,4 @@
-import type { InternalOptions } from "./options.js";
+import type { Resources } from "./options/session.js";
 
 const INTERVAL_MS = 2;
 
@@ -14,9 +14,9 @@ export class MemoryWatch {
   #wasFull = false;
   #nextTime = 0;
   #collectAt = COLLECT_AT;
-  readonly #options: InternalOptions;
+  readonly #options: Resources;
 
-  constructor(options: InternalOptions, limit?: number) {
+  constructor(options: Resources, limit?: number) {
     this.#options = options;
     this.limit = limit;
   }

@@ -1,4 +1,4 @@
-import { startClock } from "../check/progress.js";
+import { startClock } from "../check/clock.js";
 import { simulate } from "../check/simulation/simulate.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
 import { languageOf } from "../languages.js";

@@ -18,6 +18,18 @@ describe("imports", () => {
     expect(edges.flatMap((edge) => forbidden(edge) ?? [])).toEqual([]);
   });
 
+  it("form no circle in check/ or in agenda/, even of types", () => {
+    const inside = source.filter((path) => /^src\/(check|agenda)\//.test(path));
+    const imports = new Map(inside.map((path) => [path, importedFiles(path, read(path))]));
+    const isOnCircle = (start: string): boolean => {
+      const reached = new Set(imports.get(start));
+      for (const path of reached) for (const next of imports.get(path) ?? []) reached.add(next);
+      return reached.has(start);
+    };
+    expect(imports.get("src/check/options.ts")).toContain("src/check/options/role.ts");
+    expect(inside.filter(isOnCircle)).toEqual([]);
+  });
+
   it("lead into the folder of a doubt only from that folder and from the lists, so that each can be deleted", () => {
     const doubtOf = (path: string) => /^src\/doubts\/([\w-]+)\//.exec(path)?.[1];
     const edges = [...source, ...hosts]

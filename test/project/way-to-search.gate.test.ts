@@ -11,7 +11,7 @@ const calls = [...textOf("docs/internals/README.md").matchAll(/^\| `(?:\w+\.)?(\
 /** Returns the text of a function or method, from its name to the brace that has its indentation. */
 function textOfFunction({ name, path }: (typeof calls)[number]): string {
   const pattern = new RegExp(String.raw`^( *)(?:export )?async (?:function\*? )?${name}[<(][^]*?^\1\}$`, "m");
-  return present(pattern.exec(withoutComments(textOf(path))))[0];
+  return present(pattern.exec(withoutComments(textOf(path)))?.[0]);
 }
 
 const way = calls.slice(calls.findIndex(({ name }) => name === "checkWithin"));

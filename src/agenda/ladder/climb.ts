@@ -1,11 +1,11 @@
 import type { Axis, Bounds } from "../../base/bounds.js";
 import { present } from "../../base/present.js";
 import { checkClaims } from "../../check/check-claims.js";
+import type { Clock } from "../../check/clock.js";
 import { searchBeside } from "../../check/further/search-beside.js";
 import type { Check, InternalOptions } from "../../check/options.js";
 import { isGranted, isUnrefutedInside } from "../../check/outcome/grant-holds.js";
 import { onlyFailures } from "../../check/outcome/untraced.js";
-import type { Clock } from "../../check/progress.js";
 import type { InPause } from "../../check/running/pauses.js";
 import { selectClaims } from "../../check/select-claims.js";
 import type { Cutting, RisingBounds, RungModel, Rungs, Scout, StampVariant } from "../../engine/language.js";

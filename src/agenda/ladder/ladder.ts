@@ -1,8 +1,8 @@
 import { type Bounds, listAxes } from "../../base/bounds.js";
 import { present } from "../../base/present.js";
+import type { Clock } from "../../check/clock.js";
 import type { InternalOptions } from "../../check/options.js";
 import { listFinders } from "../../check/outcome/trace.js";
-import type { Clock } from "../../check/progress.js";
 import { acceptsAnyTrace } from "../../check/test-answer.js";
 import { undecidedResult } from "../../check/undecided-result.js";
 import type { StampVariant } from "../../engine/language.js";

@@ -1,8 +1,8 @@
 import { checkClaims } from "../../check/check-claims.js";
+import type { Clock } from "../../check/clock.js";
 import { type Beside, searchBeside } from "../../check/further/search-beside.js";
 import type { Check, InternalOptions } from "../../check/options.js";
 import { claimOf } from "../../check/outcome/claim-outcome.js";
-import type { Clock } from "../../check/progress.js";
 import type { InPause, PausedSearch, SearchSize } from "../../check/running/pauses.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
 import type { Stage, StampVariant } from "../../engine/language.js";
@@ -97,7 +97,7 @@ export class Attempts {
           // Only a complete graph can show that a property holds.
           isTemporalOnlyIfComplete: true,
           isTemporalAtEnd: true,
-          mustYield: () => options.mustYield?.(size.counts.states) === true,
+          deadline: options.deadline && { ...options.deadline, counts: size.counts },
         }).then((found) => withCutAtSteps(found, maxSteps));
       const isFiner = trial.isFiner || variant !== trial.variant;
       const logged = `${isFiner ? "finer " : ""}${name} within ${budget}`;

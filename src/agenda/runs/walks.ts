@@ -1,12 +1,12 @@
 import { cached } from "../../base/cached.js";
 import { meter, OutOfWork, withinUnits } from "../../base/meter.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
+import { startClock } from "../../check/clock.js";
 import { RUNS_AFTER_CUT } from "../../check/further/budgets.js";
 import { type Round, surveyRuns, type Walked } from "../../check/growth/survey.js";
 import { withoutLinearizable } from "../../check/monitor/monitored.js";
 import type { InternalOptions } from "../../check/options.js";
 import { claimOf } from "../../check/outcome/claim-outcome.js";
-import { startClock } from "../../check/progress.js";
 import { selectClaims } from "../../check/select-claims.js";
 import { describeWalks } from "../../check/simulation/describe-walks.js";
 import { walkedModelOf } from "../../check/simulation/properties.js";

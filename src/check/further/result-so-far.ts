@@ -3,7 +3,7 @@ import { languageOf } from "../../languages.js";
 import { describeFaults, headOf } from "../build-result.js";
 import { claimResults } from "../outcome/claim-outcome.js";
 import type { PreparedCheck } from "../prepare.js";
-import type { SearchedCheck } from "../run-search.js";
+import type { SearchedCheck } from "../running/plan.js";
 import { undecidedResult } from "../undecided-result.js";
 
 /** Returns the result of a paused search as if it were interrupted: its counts, violations and witnesses. */

@@ -1,8 +1,11 @@
 import type { Cut } from "../../engine/cut.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
+import { type Clock, withTimeLimit } from "../clock.js";
+import type { Request } from "../options/request.js";
+import type { Role } from "../options/role.js";
+import type { Session } from "../options/session.js";
 import type { Check, CheckOptions, InternalOptions } from "../options.js";
-import { type Clock, withTimeLimit } from "../progress.js";
 import type { SearchSize } from "../running/pauses.js";
 
 /** The check to which a further search belongs. */
@@ -17,16 +20,14 @@ export interface Beside {
   readonly isInPause?: boolean;
 }
 
-/** What a further search inherits. It gets no other listener, no pause, and checkpoints only through `log`. */
+/** What a further search inherits. It gets no other listener, never pauses unasked, and saves only through `log`. */
 const KEPT = [
-  // What is asked.
-  ...(["claims", "continue", "engine", "symmetry", "reduce", "induct", "listing", "examinesFairness"] as const),
-  ...(["isTemporalAtEnd", "isTemporalOnlyIfComplete", "maxLookMs", "seed"] as const),
-  // Limits and resources.
-  ...(["maxStates", "maxDepth", "maxSteps", "signal", "workers"] as const),
-  ...(["memory", "interpreterMemory", "resident", "available", "reclaimMemory", "collectGarbage"] as const),
-  // Its place in the check.
-  ...(["log", "searchName", "isPreview", "isSavedAtEnd", "isVariant", "isSupervised", "hasOtherVersion"] as const),
+  ...(["claims", "continue", "engine", "symmetry", "reduce", "induct", "seed"] satisfies (keyof Request)[]),
+  ...(["maxStates", "maxDepth", "maxSteps", "maxLookMs"] satisfies (keyof Request)[]),
+  ...(["isTemporalAtEnd", "isTemporalOnlyIfComplete"] satisfies (keyof Request)[]),
+  ...(["searchName", "isVariant", "isPreview", "hasOtherVersion", "examinesFairness"] satisfies (keyof Role)[]),
+  ...(["signal", "workers", "log", "isSavedAtEnd", "isSupervised", "listing"] satisfies (keyof Session)[]),
+  ...(["interpreterMemory", "resident", "available", "reclaimMemory", "collectGarbage"] satisfies (keyof Session)[]),
 ];
 const KEPT_AFTER_SEARCH = ["threads", "wantedWorkers", "disk", "onMemoryLimit"] as const;
 

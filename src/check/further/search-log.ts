@@ -5,9 +5,10 @@ import type { CheckResult } from "../../engine/result.js";
 import { engineFactoryOf } from "../../languages.js";
 import type { Checkpoint, CheckpointWriter, EarlierSearch } from "../../search/packed/checkpoint.js";
 import { specChecksum } from "../../search/packed/snapshot.js";
-import type { InternalOptions } from "../options.js";
+import { type Clock, startClock } from "../clock.js";
+import type { Request } from "../options/request.js";
+import type { Role } from "../options/role.js";
 import { isResumable } from "../outcome/unfinished.js";
-import { type Clock, startClock } from "../progress.js";
 import { selectClaims } from "../select-claims.js";
 
 /*
@@ -21,6 +22,12 @@ interface Entry extends Pick<EarlierSearch, "name" | "isFinal"> {
   readonly result: CheckResult;
 }
 
+/** See `Resources`. */
+interface Saving {
+  readonly keeper?: CheckpointWriter | undefined;
+  readonly from?: Checkpoint | undefined;
+}
+
 const FIRST = "";
 
 /** An unfinished preview is repeated only with this many times its seconds. */
@@ -30,7 +37,7 @@ const PAUSE_GROWTH = 1.25;
 
 export class SearchLog {
   readonly #model: Outline;
-  readonly #options: InternalOptions;
+  readonly #options: Request & Saving;
   readonly #clock: Clock;
   readonly #entries = new Map<string, Entry>();
   /** True once a search is unfinished. The checkpoint then has to remain that of this search. */
@@ -38,7 +45,7 @@ export class SearchLog {
   #identity: string | undefined;
 
   /** @throws the error of `options.from` if its results are those of another check */
-  constructor(model: Outline, options: InternalOptions) {
+  constructor(model: Outline, options: Request & Saving) {
     this.#model = model;
     this.#options = options;
     this.#clock = startClock(options);
@@ -57,7 +64,7 @@ export class SearchLog {
   }
 
   /** Returns the result of the search `searchName`, unless it has to run. */
-  lookUp({ searchName = FIRST, isPreview, seconds = Infinity }: InternalOptions): CheckResult | undefined {
+  lookUp({ searchName = FIRST, isPreview, seconds = Infinity }: Request & Role): CheckResult | undefined {
     const known = this.#entries.get(searchName);
     if (known?.isFinal) return { ...known.result, seconds: this.#clock.totalSeconds() };
     const isUnsaved = isPreview || this.#isSuspended;
@@ -65,7 +72,7 @@ export class SearchLog {
   }
 
   /** Returns where that search saves its checkpoints, and the one that it continues. */
-  savingOf({ searchName = FIRST, isPreview }: InternalOptions): Pick<InternalOptions, "keeper" | "from"> {
+  savingOf({ searchName = FIRST, isPreview }: Role): Saving {
     if (isPreview || this.#isSuspended) return {};
     const { keeper, from } = this.#options;
     const isResumed = from !== undefined && searchName === (from.head.log?.running ?? FIRST);
@@ -76,7 +83,7 @@ export class SearchLog {
   }
 
   /** Keeps the result of that search. Returns it, or that of an earlier attempt which got further. */
-  record(options: InternalOptions, result: CheckResult): CheckResult {
+  record(options: Request & Role, result: CheckResult): CheckResult {
     const { searchName: name = FIRST, isPreview, maxSteps = Infinity } = options;
     const known = this.#entries.get(name);
     // A preview has a smaller budget.

@@ -4,10 +4,10 @@ import { listRemarks, needsAllStates, remarkOn, withoutRemarks, withRemarks } fr
 import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { checkClaims } from "../check-claims.js";
+import type { Clock } from "../clock.js";
 import type { Check, InternalOptions } from "../options.js";
 import { listUnrefuted, withUnfinished } from "../outcome/unfinished.js";
 import { onlyFailures } from "../outcome/untraced.js";
-import type { Clock } from "../progress.js";
 import type { PausedSearch } from "../running/pauses.js";
 import { isCutByCaller, searchBeside } from "./search-beside.js";
 

@@ -1,6 +1,6 @@
 import type { Engine } from "../../engine/engine.js";
 import { writtenTransitions } from "../../engine/transition-system.js";
-import type { SearchResult } from "./search-result.js";
+import type { Effort, SearchResult } from "./search-result.js";
 
 /** The time that each part of a check and each step of the spec took, in seconds. */
 export interface Profile {
@@ -53,15 +53,6 @@ export interface StepProfile {
   readonly taken: number;
   /** Total time, estimated from a sample. Undefined for steps outside the sample and the reference interpreter. */
   readonly seconds: number | undefined;
-}
-
-/** Measurements of a search; times are in milliseconds. */
-export interface Effort {
-  readonly workers: readonly Readonly<Record<"expand" | "probe" | "accept", number>>[];
-  /** One for each transition; undefined if costs were not measured. */
-  readonly costs:
-    | readonly { readonly tried: number; readonly taken: number; readonly time: number | undefined }[]
-    | undefined;
 }
 
 /** Seconds from the start of a check until each phase ended. */

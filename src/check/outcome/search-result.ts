@@ -9,7 +9,6 @@ import type { PredicateTable } from "../../liveness/product.js";
 import type { GrowingGraph } from "../../liveness/state-graph.js";
 import type { PathState } from "../../search/path.js";
 import type { FoundStep, Verdicts } from "../../search/verdicts.js";
-import type { Effort } from "./profile.js";
 
 /** The predicates of claims, evaluated in the states and along the steps of a graph. */
 export interface Predicates<S> {
@@ -114,4 +113,13 @@ export interface SearchResult<S> {
 /** True if the search visited every state, or reached its limit of states or depth. */
 export function isFinished<S>({ counters: { end } }: SearchResult<S>): boolean {
   return end === "exhausted" || end === "max-states" || end === "max-depth";
+}
+
+/** Measurements of a search; times are in milliseconds. */
+export interface Effort {
+  readonly workers: readonly Readonly<Record<"expand" | "probe" | "accept", number>>[];
+  /** One for each transition; undefined if costs were not measured. */
+  readonly costs:
+    | readonly { readonly tried: number; readonly taken: number; readonly time: number | undefined }[]
+    | undefined;
 }

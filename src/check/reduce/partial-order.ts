@@ -3,12 +3,12 @@ import { replaceRemarks } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult, FaultResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { locationOf } from "../../search/verdicts.js";
+import { startClock, withTimeLimit } from "../clock.js";
 import type { InternalOptions, Progress } from "../options.js";
 import { withoutRemarksOn, withoutRemarksOnAllStates } from "../outcome/carry-remarks.js";
 import { isGranted } from "../outcome/grant-holds.js";
 import type { Profile } from "../outcome/profile.js";
 import { onlyFailures } from "../outcome/untraced.js";
-import { startClock, withTimeLimit } from "../progress.js";
 import { selectClaims } from "../select-claims.js";
 import { reduceModel } from "./reduce.js";
 

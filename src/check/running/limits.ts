@@ -1,11 +1,12 @@
 import { EXIT_REQUESTED } from "../../engine/search-counters.js";
+import { mustYield } from "../clock.js";
 import type { PreparedCheck } from "../prepare.js";
 import type { Search, StartedSearch } from "../search.js";
 import { graphClaims } from "../temporal/graph-claims.js";
 
 /*
- * The limits of a search that no engine observes: `Outline.timeBound`, `mustYield` and the memory of the interpreter.
- * The engine sees only that `stop` is true. For example, a TLA+ constraint on the duration stops the search like an
+ * The limits that no engine observes: `Outline.timeBound`, `Timing.deadline` and the memory of the interpreter. The
+ * engine sees only that `stop` is true. For example, a TLA+ constraint on the duration stops the search like an
  * interrupt, and `explainEnd` then counts its queue as outside that constraint.
  */
 
@@ -56,7 +57,7 @@ export class SearchLimits<S> {
   #mustYield(): boolean {
     const search = this.#search;
     if (search === undefined || search.counters.end !== undefined || search.verdicts.hasFailed) return false;
-    return this.#check.options.mustYield?.(search.counters.states) === true;
+    return mustYield(this.#check.options.deadline, search.counters.states);
   }
 }
 

@@ -3,6 +3,7 @@ import type { Datum } from "../../engine/datum.js";
 import type { CheckNote } from "../../engine/note.js";
 import type { CheckResult, Counts } from "../../engine/result.js";
 import type { SearchLog } from "../further/search-log.js";
+import type { Role } from "../options/role.js";
 import type { Profile } from "../outcome/profile.js";
 import type { Search } from "../search.js";
 
@@ -75,11 +76,8 @@ const RISING = { steps: 40_000, share: 1 / 16 };
 /** The states before the first pause. Until a turn has its full length, each one at most doubles them. */
 const FIRST_PAUSE = 64;
 
-/** The steps between two pauses of a search. */
-export type StepsPerTurn = number | "rising";
-
 /** Returns the position of the next pause. It depends only on counts, so it is the same on every machine. */
-export function nextPauseOf({ position, counters }: Search<unknown>, turn?: StepsPerTurn, workers = 1): number {
+export function nextPauseOf({ position, counters }: Search<unknown>, turn: Role["stepsPerTurn"], workers = 1): number {
   if (turn === undefined) return Infinity;
   const steps = turn === "rising" ? Math.max(RISING.steps * workers, RISING.share * counters.steps) : turn;
   const states = Math.ceil((steps * (position + 1)) / (counters.steps + 1));

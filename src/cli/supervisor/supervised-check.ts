@@ -1,8 +1,8 @@
 import { withNewFailures } from "../../agenda/finds.js";
+import { startClock } from "../../check/clock.js";
 import type { InternalOptions } from "../../check/options.js";
 import { lengthOf } from "../../check/outcome/trace.js";
 import type { Untraced } from "../../check/outcome/untraced.js";
-import { startClock } from "../../check/progress.js";
 import { undecidedResult } from "../../check/undecided-result.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";

@@ -1,4 +1,4 @@
-import { startClock } from "../../check/progress.js";
+import { startClock } from "../../check/clock.js";
 import { type SimulationProgress, simulate } from "../../check/simulation/simulate.js";
 import { affordableWorkers } from "../../node/resource-limits.js";
 import { NodeThreads } from "../../node/search-threads.js";

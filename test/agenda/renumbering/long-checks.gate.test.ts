@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
+import { startClock } from "../../../src/check/clock.js";
 import type { InternalOptions } from "../../../src/check/options.js";
 import { isUnfinished } from "../../../src/check/outcome/unfinished.js";
 import type { CheckResult } from "../../../src/engine/result.js";
@@ -39,7 +40,7 @@ it("40 growing variables are decided in the first attempt, and the headline name
     (_, n) => `var c${n}: 0.. = 0  action T${n} { when turn == ${n}  c${n} += 1  turn := (turn + 1) mod 40 }`,
   );
   const { model } = compile(`spec Many  var turn: 0..39 = 0\n${parts.join("\n")}\ninvariant First: c0 >= c1`);
-  const options: InternalOptions = { mustYield: (states) => states > 1_000_000 };
+  const options: InternalOptions = { deadline: { clock: startClock({}), seconds: 0, states: 1_000_000 } };
   const { status, renumbering } = await check(present(model), options);
   expect(status).toBe("holds");
   expect(formatGrowth(present(renumbering))).toBe("however large `c0`, `c1`, `c2`, `c3` and 36 more grow");

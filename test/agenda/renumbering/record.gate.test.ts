@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
+import { startClock } from "../../../src/check/clock.js";
 import type { InternalOptions } from "../../../src/check/options.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { CheckResult } from "../../../src/engine/result.js";
@@ -41,11 +42,11 @@ const BAKERY = textOf("bench/models/renumbering/as_printed.steps").replace("N = 
 
 /** Ends the search as a time limit does, after the pause with the first attempt. */
 function checkOneAttempt(text: string): Promise<CheckResult> {
-  let limit = Infinity;
+  const deadline = { clock: startClock({}), seconds: 0, states: Infinity };
   const onPause: InternalOptions["onPause"] = ({ counts }) => {
-    if (counts.states >= 10_000) limit = Math.min(limit, counts.states);
+    if (counts.states >= 10_000) deadline.states = Math.min(deadline.states, counts.states);
   };
-  const options: InternalOptions = { seconds: 1000, onPause, mustYield: (states) => states > limit };
+  const options: InternalOptions = { seconds: 1000, onPause, deadline };
   return check(modelOf(text), options);
 }
 

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { Attempts } from "../../../src/agenda/renumbering/attempts.js";
 import { nextMoment, takeDue } from "../../../src/agenda/renumbering/schedule.js";
+import { startClock } from "../../../src/check/clock.js";
 import type { InternalOptions } from "../../../src/check/options.js";
-import { startClock } from "../../../src/check/progress.js";
 import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { formatGrowth } from "../../../src/report/remarks/renumbering.js";
 import { textOf } from "../../support/models.js";
@@ -11,7 +11,11 @@ import { modelOf } from "../../support/spec.js";
 import { codesOf, specNamed } from "./support.js";
 
 /** Ends a search that no variant has decided, as a time limit would. */
-const BOUNDED: InternalOptions = { workers: 1, seconds: 1000, mustYield: (states) => states > 1_500_000 };
+const BOUNDED: InternalOptions = {
+  workers: 1,
+  seconds: 1000,
+  deadline: { clock: startClock({}), seconds: 0, states: 1_500_000 },
+};
 
 function textNamed(name: string): string {
   return textOf(`bench/models/renumbering/${name}.steps`);
