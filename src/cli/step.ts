@@ -11,7 +11,7 @@ import { Walk } from "../explore/walk.js";
 import { isWalkResult, walkResult } from "../explore/walk-result.js";
 import type { Visit } from "../explore/walk-text.js";
 import { filesOf, inputsOf, type SpecOptions } from "../node/compile-file.js";
-import { decodeStream } from "../node/decode-text.js";
+import { decodeStream, REPLACEMENT } from "../node/decode-text.js";
 import { noTrace, runOfOtherSpec, undecodableLine } from "../node/errors.js";
 import { refuseOutput, SAVED_RUN } from "../node/outputs.js";
 import { formatSavedVariables, loadRun, saveRun } from "../node/saved-run.js";
@@ -62,9 +62,10 @@ const COMMENT = /(\/\/|\\\*|\(\*).*/;
 async function runPiped(walk: Walk): Promise<ExitStatus> {
   let hasError = false;
   let number = 0;
-  for await (const line of createInterface({ input: Readable.from(decodeStream(process.stdin)) })) {
+  for await (const marked of createInterface({ input: Readable.from(decodeStream(process.stdin)) })) {
     number += 1;
-    if (line.replace(COMMENT, "").includes(UNDECODABLE)) throw undecodableLine(`line ${number} of the input`);
+    if (marked.replace(COMMENT, "").includes(UNDECODABLE)) throw undecodableLine(`line ${number} of the input`);
+    const line = marked.replaceAll(UNDECODABLE, REPLACEMENT);
     writeOut(`\n${PROMPT}${line.trim()}\n`);
     const { text, isError, isEnd } = await walk.answer(line);
     writeOut(text);

@@ -73,10 +73,11 @@ describe("Latin-1", () => {
   });
 
   it("in the input of `step` is refused outside a comment", () => {
-    const input = latin('expect s = "a" \\* \xe9\nexpect s # "\xe9"\n');
-    const options = { cwd: folderWith(files), input, encoding: "utf8" } as const;
-    const { status, stdout, stderr } = spawnSync(process.execPath, [builtCommand(), "step", "A.tla"], options);
-    expect([status, stdout.match(/As expected/g)?.length]).toEqual([2, 1]);
+    const input = latin("expect not s // \xe9\nexpect \xe9\n");
+    const cwd = folderWith({ "a.steps": "spec A\nvar s: bool = false\naction Set { s := not s }\n" });
+    const options = { cwd, input, encoding: "utf8" } as const;
+    const { status, stdout, stderr } = spawnSync(process.execPath, [builtCommand(), "step", "a.steps"], options);
+    expect([status, stdout]).toEqual([2, expect.stringMatching(/\/\/ \ufffd\nAs expected.\n$/)]);
     expect(stderr).toContain(message("line 2 of the input"));
   });
 });
