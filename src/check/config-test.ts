@@ -1,5 +1,6 @@
 /* What a test of a TLA+ configuration demands. Unlike a `model`, it checks claims that no expectation names. */
 import type { ChosenModel, Expectation } from "../base/claims.js";
+import { gapsOf } from "../engine/remarks/gap.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import type { FaultKind } from "../engine/transition-system.js";
 import { listUnmet } from "./expectations.js";
@@ -58,9 +59,13 @@ export function compareConfig(result: CheckResult, chosen: ChosenModel, unreduce
   const isFinished = hasStopped || result.exact || result.status === "holds";
   // Without claims, and with `CHECK_DEADLOCK FALSE`, nothing else shows these.
   if (failures.length === 0 && !isFinished) failures.push("the search was cut off");
+  const [gap] = result.gaps ?? [];
+  if (failures.length === 0 && !hasStopped && gap !== undefined) failures.push(`not decided: ${gap.reason}`);
   if (failures.length === 0 && result.noStart !== undefined) failures.push("there is no initial state");
   return { failures, undecided: [...new Set(open.map(({ name }) => name))] };
 }
+
+const NEEDS_SEARCH = "it needs a complete search without a failure";
 
 /** Turns the postconditions that expectations name into claims. An error in one stays a fault. */
 function withPostconditions(result: CheckResult, { expectations }: ChosenModel): CheckResult {
@@ -68,7 +73,11 @@ function withPostconditions(result: CheckResult, { expectations }: ChosenModel):
   const evaluated = result.postconditions?.filter(({ name }) => names.includes(name)) ?? [];
   const skipped = names
     .filter((name) => ![...result.claims, ...evaluated].some((each) => each.name === name))
-    .map((name) => ({ name, status: "undecided" as const, reason: "it needs a complete search without a failure" }));
+    .map((name) => ({
+      name,
+      status: "undecided" as const,
+      reason: gapsOf(name, result.gaps)[0]?.reason ?? NEEDS_SEARCH,
+    }));
   const blank = { within: [], doc: undefined, span: undefined, reason: undefined, trace: undefined, why: undefined };
   const added = [...evaluated, ...skipped].map((each): ClaimResult => ({ ...blank, kind: "invariant", ...each }));
   const faults = result.faults.filter(

@@ -1,6 +1,7 @@
 import { type Bounds, includesBounds, isByEvents } from "../base/bounds.js";
 import type { ChosenModel, Expectation } from "../base/claims.js";
 import type { Span } from "../base/source.js";
+import { gapsOf } from "../engine/remarks/gap.js";
 import type { CheckVerdicts, ClaimResult, Rung } from "../engine/result.js";
 import type { CheckOptions } from "./options.js";
 import { isGranted } from "./outcome/grant-holds.js";
@@ -61,6 +62,8 @@ export function asSeenByModel<R extends CheckVerdicts>(result: R, model: ChosenM
   const covering = listCovering(result, model.bounds);
   const claims = result.claims.map((claim): ClaimResult => {
     if (claim.status !== "undecided" || claim.kind === "inductive invariant") return claim;
+    const [gap] = gapsOf(claim.name, result.gaps);
+    if (gap !== undefined) return { ...claim, reason: gap.reason };
     const search = covering.find(({ claims, loops }) => [...claims, ...loops].includes(claim.name));
     if (search === undefined) return result.cut ? { ...claim, reason: CUT_OFF } : claim;
     const { within = [] } = search;
@@ -263,6 +266,10 @@ function implicitExpectations(result: CheckVerdicts, model: ChosenModel): Expect
   const isLeftOut = isByEvents(model.bounds ?? {}) && result.cut === undefined && deadlock?.status === "undecided";
   const isUnchecked = isLeftOut || (result.language === "tla" && deadlock?.status === "not selected");
   if (isAllowed || isUnchecked || deadlock === undefined || isGranted(deadlock)) {
+    const [gap] = gapsOf(undefined, result.gaps);
+    const isOfFailure = model.expectations.some(({ kind }) => kind === "fails" || kind === "deadlock");
+    if (gap !== undefined && errors.length === 0 && !isOfFailure)
+      return [outcome("no error of the spec", undefined, `it is undecided: ${gap.reason}`)];
     const isCovered = expectsOnlyProofs(model) || (model.bounds !== undefined && !isCutWithinBounds(result, model));
     const mayHideError = errors.length === 0 && isCutByMachine(result.cut) && !isCovered;
     return mayHideError ? [outcome("no error of the spec", undefined, "the search was cut off")] : errors;

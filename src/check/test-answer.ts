@@ -1,5 +1,6 @@
 /* When the traces of an incomplete search are enough for a test. agenda/ending/end-search.ts ends such a search. */
 import type { ChosenModel, Expectation } from "../base/claims.js";
+import { gapsOf } from "../engine/remarks/gap.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import { compareExpectations, listUnmet } from "./expectations.js";
 import { isFromLasso } from "./outcome/trace.js";
@@ -10,8 +11,20 @@ export function compareModel(result: CheckResult, tested: ChosenModel, unreduced
   const mayStayOpen = hasEndedAtAnswer(result, tested) && tested.expectations.every(({ kind }) => kind !== "deadlock");
   const open = mayStayOpen ? result.claims.filter(isOpen) : [];
   const claims = result.claims.filter((claim) => !open.includes(claim));
-  const undecided = [...open.map(({ name }) => name), ...(result.cut === undefined ? [] : ["errors"])];
+  const isWhole = result.cut === undefined && gapsOf(undefined, result.gaps).length === 0;
+  const undecided = [...open.map(({ name }) => name), ...(isWhole ? [] : ["errors"])];
   return { failures: listUnmet({ ...result, claims }, tested, unreduced), undecided };
+}
+
+/** True if the result contradicts no expectation, but has gaps. No longer search would close them. */
+export function isOpenByGaps(result: CheckResult, tested: ChosenModel): boolean {
+  if (result.gaps === undefined || hasSurprise(result, tested)) return false;
+  const outcomes = compareExpectations(result, tested);
+  const isOpen = (name: string): boolean =>
+    gapsOf(name, result.gaps).length > 0 && !result.claims.some((claim) => claim.name === name && isFound(claim));
+  return tested.expectations.every(
+    (each, at) => outcomes[at]?.passed || (!("count" in each) && isOpen("claim" in each ? each.claim : "deadlock")),
+  );
 }
 
 /** True unless a model expects a count, or the length of a shortest trace. Only the first search can show those. */

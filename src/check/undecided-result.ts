@@ -12,6 +12,8 @@ export function undecidedResult(
   progress?: Progress,
 ): CheckResult {
   const selected = selectClaims(model, claims);
+  const names = model.claims.filter((_, index) => selected.includes(index)).map(({ name }) => name);
+  const gaps = model.misreadings?.filter((gap) => gap.claims?.some((name) => names.includes(name)) ?? true) ?? [];
   const open = { within: [], reason: undefined, trace: undefined, why: undefined };
   const deadlock = { ...open, kind: "deadlock", name: "deadlock", doc: undefined, span: undefined } as const;
   const { states = 0, steps = 0, depth = 0, queue = 0, isAmongInitial = false } = progress ?? {};
@@ -27,6 +29,7 @@ export function undecidedResult(
     exact: false,
     counts: { states, initial: isAmongInitial ? states : 0, steps, depth, outside: 0 },
     cut,
+    ...(gaps.length > 0 && { gaps }),
     ...(isAmongInitial && { isCutAmongInitial: true }),
     unexplored: queue,
     seconds,

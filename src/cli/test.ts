@@ -9,7 +9,7 @@ import { asSeenByModel, expectsOnlyProofs, listSkippedCounts, unreducedOptions }
 import { type OtherModel, withoutTakenElsewhere } from "../check/further/taken-elsewhere.js";
 import type { InternalOptions } from "../check/options.js";
 import { isCutByMachine } from "../check/outcome/unfinished.js";
-import { acceptsAnyTrace, compareModel, hasSurprise } from "../check/test-answer.js";
+import { acceptsAnyTrace, compareModel, hasSurprise, isOpenByGaps } from "../check/test-answer.js";
 import { MEMORY } from "../engine/memory/buffers.js";
 import type { Outline } from "../engine/outline.js";
 import { hasRemark } from "../engine/remark.js";
@@ -401,7 +401,9 @@ async function runSearch(
   const isAtLimit = last.cut?.kind === "memory" && last.cut.limit !== undefined;
   if (isAtLimit) failures.push(`memory was full. ${explainDefaultLimit(last, command) ?? "Use more --memory."}`);
   if (last.cut?.kind === "disk") failures.push("Use --spill for another folder, or more --memory.");
-  const isUndecided = isStopped(signal) && last.cut?.kind !== "time" && !(chosen && hasSurprise(result, chosen));
+  const isByGaps = end === undefined && failures.length > 0 && chosen !== undefined && isOpenByGaps(result, chosen);
+  if (isByGaps) failures.push(...new Set(result.gaps?.map(({ repair }) => sanitize(repair))));
+  const isInterrupted = isStopped(signal) && last.cut?.kind !== "time" && !(chosen && hasSurprise(result, chosen));
   const shown =
     end === undefined ? await withoutTakenElsewhere(result, others, { signal, symmetry, engine, seconds }) : result;
   const remarks = listTestRemarks(asSeenByModel(shown, chosen), model.source, warnings);
@@ -419,7 +421,8 @@ async function runSearch(
     boundLines,
     counts,
     seconds: result.seconds,
-    isUndecided,
+    isUndecided: isInterrupted || isByGaps,
+    ...(isByGaps && { isCutOff: true }),
     ...(past && { flags: { "--continue": true, "--max-states": result.exact ? [] : [`${counts.states}`] } }),
   };
   return { searched: withUndecided(searched, chosen ? listSkippedCounts(result, chosen) : []), result };

@@ -25,7 +25,7 @@ export interface TestOutcome {
   readonly origin?: { readonly file: string; readonly line: number } | undefined;
   /** Unmet expectations, one sentence each. Empty if the model passed. */
   readonly failures: readonly string[];
-  /** True if an interrupt has ended a run. Its failure says where. */
+  /** True if an interrupt has ended a run, or gaps leave a model undecided. Its failures say why. */
   readonly isCutOff?: boolean | undefined;
   readonly counts: Counts | undefined;
   /** The number of `proved` expectations that are met. Absent if the model has none. */

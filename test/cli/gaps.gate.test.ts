@@ -25,8 +25,30 @@ it("a prime without effect passes no command, and its repair shows the bug", () 
   expect([checked.status, checked.stdout]).toEqual([3, expect.stringMatching(/^Next: .*write `clock` in place of/m)]);
   expect(everystep(["trace", "clock.run"], { cwd }).stdout).toContain("Forward is undecided, because");
   expect(everystep(["prove", "clock.steps"], { cwd }).status).toBe(3);
-  expect(everystep(["test", "clock.steps"], { cwd }).status).toBe(1);
+  const tested = everystep(["test", "clock.steps"], { cwd });
+  expect([tested.status, tested.stdout]).toEqual([3, expect.stringMatching(/Mend the warning.*1 not decided/s)]);
   expect(everystep(["check", "mended.steps"], { cwd }).status).toBe(1);
+});
+
+it.each(["", "bounded numbers 2", "bounded events 3, late 0"])("a swallowed line passes no model with %j", (bounds) => {
+  const spec = `spec Post
+var sent: int = 0
+channel net of bool max 1
+action Send { when sent < 9  sent += 1  send true to net }
+action Get { receive _ from net }
+done when true
+invariant Natural: sent >= 0 // and\vinvariant Few: sent < 2
+model m { ${bounds}  holds Natural }`;
+  const { status, stdout } = everystep(["test", "post.steps"], { cwd: folderWith({ "post.steps": spec }) });
+  expect([status, stdout]).toEqual([3, expect.stringContaining("a comment has swallowed a line")]);
+});
+
+it("a test whose only claim is swallowed is undecided", () => {
+  const module = "---- MODULE Lamp ----\nVARIABLE on\nInit == on = TRUE\nNext == on' = ~on\nOn == on\n====";
+  const config = "INIT Init NEXT Next CHECK_DEADLOCK FALSE \\* claims\vINVARIANT On";
+  expect(everystep(["test", "Lamp.cfg"], { cwd: folderWith({ "Lamp.tla": module, "Lamp.cfg": config }) }).status).toBe(
+    3,
+  );
 });
 
 it("a misspelt variable of `--env` has no verdict, and an unrelated one is harmless", () => {

@@ -119,7 +119,7 @@ test("liveness without a fair behaviour fails its test, even if the configuratio
   const [config, fairness, message] = ["\\* @everystep holds Live", "WF_x(x' = 2)", "no behaviour satisfies"];
   await expectRemark(tla(config), message, false, 0);
   for (const own of [config, `${config}\n\\* @accept no fair behaviour`])
-    expect(await run(tla(own, fairness), false)).toMatchObject({ status: 1, text: expect.stringContaining(message) });
+    expect(await run(tla(own, fairness), false)).toMatchObject({ status: 3, text: expect.stringContaining(message) });
 });
 
 test("a warning and an unchecked claim fail a strict test", async () => {

@@ -59,6 +59,8 @@ describe.each([undefined, "reference"] as const)("with the engine %s", (engine) 
   it.each([
     ["CONSTANT Maxx = 9", true],
     ["CONSTANT max = 9", true],
+    ["CONSTANT M_A_X = 9", true],
+    ["CONSTANT Net = {1} Unit = 1", false],
     ["CONSTANT x = 9", true],
     ["CONSTANT Max = [MM] 9", true],
     [`CONSTANT ${Array.from({ length: 40 }, (_, at) => `Other${at} = 1`).join(" ")} Maxx = 9`, true],
@@ -111,6 +113,42 @@ describe.each([undefined, "reference"] as const)("with the engine %s", (engine) 
   ])("the step %s of Apalache", async (next, expected) => {
     const units = `VARIABLE x\nINSTANCE Apalache\nSome == Guess({0, 1})\nInit == x = 0\nNext == ${next}\nSafe == x < 5`;
     expect(await ofTla(units, SAFE)).toEqual(expected);
+  });
+
+  it.each([
+    ["r.sent", "incomplete"],
+    ["<<r>> \\o <<>>", "holds"],
+  ])("the subscript %s gives %s", async (subscript, status) => {
+    const step = "r' = [sent |-> TRUE, paid |-> r.sent]";
+    const behaviour = `r = [sent |-> FALSE, paid |-> FALSE] /\\ [][${step}]_(${subscript})`;
+    const units = `VARIABLE r\nSpec == ${behaviour}\nSafe == r.paid => r.sent`;
+    expect(await ofTla(units, "SPECIFICATION Spec INVARIANT Safe")).toMatchObject({ status });
+  });
+
+  it.each([
+    ["D == INSTANCE Dice WITH Top <- x + 100", "D!Roll", "incomplete"],
+    ["D(n) == INSTANCE Dice WITH Top <- n", "D(x + 100)!Roll", "incomplete"],
+    ["D == INSTANCE Dice WITH Top <- 100", "D!Roll", "holds"],
+  ])("a draw in the instance %s, as %s, gives %s", async (instance, roll, status) => {
+    const text = "---- MODULE Dice ----\nEXTENDS Naturals, TLC\nCONSTANT Top\nRoll == RandomElement(1..Top)\n====";
+    const findModule = (name: string) => (name === "Dice" ? { name: "Dice.tla", text } : undefined);
+    const units = `VARIABLE x\n${instance}\nInit == x = 0\nNext == x' = IF x = 0 THEN ${roll} ELSE x\nSafe == x >= 0`;
+    expect(await ofTla(units, SAFE, { findModule })).toMatchObject({ status });
+  });
+
+  it("a log with a changed number is not accepted", async () => {
+    const host = { read: () => '{"n": 4294967298}', write: () => false, environment: () => ({}) };
+    const step = `Log[x + 1].n = 2 /\\ x' = x + 1 /\\ TLCSet("exit", TRUE)`;
+    const units = `VARIABLE x\nLog == ndJsonDeserialize("log")\nInit == x = 0\nNext == x < 1 /\\ ${step}\nPost == TRUE`;
+    const result = await ofTla(units, "INIT Init NEXT Next CHECK_DEADLOCK FALSE POSTCONDITION Post", { host });
+    expect(result).toEqual(open("W0306"));
+  });
+
+  it("`SYMMETRY` hides no error of a filter in a set of functions", async () => {
+    const units = `CONSTANT Node\nVARIABLE load\nSym == Permutations(Node)\nInit == load = [n \\in Node |-> 1]
+      Next == \\E a \\in Node : load' = [n \\in Node |-> IF n = a THEN 0 ELSE 200]
+      Safe == load \\in [Node -> {k \\in Nat : 100 \\div k > 1}] => \\A n \\in Node : load[n] < 50`;
+    expect(await ofTla(units, `${SAFE} SYMMETRY Sym CONSTANT Node = {a, b}`)).toMatchObject({ status: "fails" });
   });
 
   const TWINS = "process (P = 1) { cs: skip } process (Q = 2) { cs: skip }";

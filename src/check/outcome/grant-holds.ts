@@ -147,9 +147,9 @@ export function isGranted({ status }: Pick<ClaimResult, "status">): boolean {
 
 /** One behaviour suffices to accept a log. Any other claim, also that about deadlock, needs all states. */
 export function grantAcceptance(result: CheckResult): CheckResult {
-  const { status, cut, claims, counts } = result;
+  const { status, cut, claims, counts, gaps } = result;
   const isAccepted = status === "incomplete" && cut?.kind === "interrupted" && cut.isAccepted && counts.states > 0;
-  return isAccepted && claims.every((claim) => claim.status === "not selected")
+  return isAccepted && gaps === undefined && claims.every((claim) => claim.status === "not selected")
     ? { ...result, status: "holds" }
     : result;
 }

@@ -1,5 +1,5 @@
 import { cached } from "../../base/cached.js";
-import { asMisreading, type Hint, suggestionHint, warning } from "../../base/diagnostic.js";
+import { asMisreading, didYouMean, type Hint, suggestionHint, warning } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { suggest } from "../../base/suggest.js";
 import type { Declaration, Definition, Expr, Parameter } from "../core.js";
@@ -129,8 +129,19 @@ export class Constants {
     const { text, span, module } = name;
     const isOpen = (each: Entry): boolean =>
       each.kind === "definition" && !this.#inRoot.has(each) && !this.#inModules.has(each);
-    const open = [...module.names].flatMap(([key, each]) => (isOpen(each) && arityOf(each) === name.arity ? key : []));
-    const hint = this.#hintAtHome(text, isOpen) ?? suggestionHint(text, open);
+    const isSetting = (each: Entry): boolean =>
+      each.kind === "definition" &&
+      isOpen(each) &&
+      arityOf(each) === name.arity &&
+      !this.context.loader.homeOf(each)?.isBuiltIn &&
+      this.levels.ofExpr(each.body) === Level.constant;
+    // `MAX_RETRIES` is like `MaxRetries`.
+    const plainly = (word: string): string => word.replaceAll("_", "").toLowerCase();
+    const settings = new Map(
+      [...module.names].flatMap(([key, each]) => (isSetting(each) ? [[plainly(key), key]] : [])),
+    );
+    const similar = settings.get(suggest(plainly(text), settings.keys()) ?? "");
+    const hint = this.#hintAtHome(text, isOpen) ?? didYouMean(similar, text);
     if (hint === undefined) this.#reportUnknown(codes.noEffect, name, module.name, module.names);
     else this.#reportDropped(text, span, describeUnknown(text, module.name), hint);
   }

@@ -3,7 +3,7 @@ import { listRemarks, type Remark, remarkOn } from "../../../engine/remark.js";
 import type { CheckResult } from "../../../engine/result.js";
 import type { Expr, Named, Spec } from "../../core.js";
 import { bodyOf, type Evaluator, nativeNameOf, reachedBy, reachedFrom, searchedIn } from "../../evaluate/index.js";
-import { constantOf, isDraw } from "./samples.js";
+import { ConstantDefinitions, isDraw } from "./samples.js";
 
 /**
  * Records which calls have drawn one of several values. Those of the search have a bit after the arms (engine/arms.ts),
@@ -90,7 +90,8 @@ function findRandomDefinition(spec: Spec): Remark[] {
   const roots = searchedIn(spec);
   const draws = drawsIn(roots);
   if (draws.length === 0) return [];
-  for (const definition of new Set(reachedBy(roots).flatMap((call) => constantOf(call) ?? []))) {
+  const constants = new ConstantDefinitions(spec);
+  for (const definition of new Set(reachedBy(roots).flatMap((call) => constants.of(call) ?? []))) {
     const parts = reachedFrom([definition.body]);
     const draw = draws.find((each) => parts.has(each));
     if (draw !== undefined) return [remarkOnShared(draw, `\`${definition.name}\` is constant`)];

@@ -2,8 +2,8 @@ import { cached } from "../../../base/cached.js";
 import { closureOf } from "../../../base/closure.js";
 import { locationOf } from "../../../base/module-location.js";
 import type { Gap } from "../../../engine/remarks/gap.js";
-import type { Definition, Expr, Named, Spec } from "../../core.js";
-import { bodyOf, childrenOf, nativeNameOf, reachedFrom } from "../../evaluate/index.js";
+import type { Definition, Expr, Name, Named, Spec } from "../../core.js";
+import { bodyOf, childrenOf, expressionsOf, nativeNameOf, reachedFrom } from "../../evaluate/index.js";
 
 /*
  * A call like `RandomElement(S)` has several values, and a search takes one. In `Init`, a step or a claim, that leaves
@@ -28,20 +28,42 @@ export function isDraw(expr: Expr): boolean {
   return nativeNameOf(expr)?.startsWith("Random") === true;
 }
 
-const changing = new WeakMap<Definition, boolean>();
+/** Tells which definitions have one value for the whole check. */
+export class ConstantDefinitions {
+  /** The constants of instances that may stand for something that changes, as in `INSTANCE M WITH Top <- x`. */
+  readonly #replaced = new Set<Name>();
+  readonly #changes = new Map<Definition, boolean>();
 
-/** Returns the definition that a call names, if it has one value for the whole check. */
-export function constantOf(call: Expr): Definition | undefined {
-  if (call.kind !== "call" || call.target.kind === "parameter") return undefined;
-  const definition = call.target.kind === "definition" ? call.target : call.target.definition;
-  if (definition === undefined || definition.isInLet || definition.parameters.length > 0) return undefined;
-  return cached(changing, definition, () => [...reachedFrom([definition.body])].some(mayChange))
-    ? undefined
-    : definition;
-}
+  constructor(spec: Spec) {
+    const substitutions = expressionsOf(spec).flatMap((expr) =>
+      expr.kind === "instance" ? expr.instance.substitutions : [],
+    );
+    const isOfParameter = (expr: Expr): boolean => expr.kind === "call" && expr.target.kind === "parameter";
+    for (let known = -1; known < this.#replaced.size; ) {
+      known = this.#replaced.size;
+      for (const { declaration, expr } of new Set(substitutions))
+        if (this.#mayChange(expr) || [...closureOf([expr], childrenOf)].some(isOfParameter))
+          this.#replaced.add(declaration);
+    }
+  }
 
-function mayChange(expr: Expr): boolean {
-  return (expr.kind === "call" && expr.target.kind === "variable") || /^TLC[GS]et/.test(nativeNameOf(expr) ?? "");
+  /** Returns the definition that a call names, if it is constant. */
+  of(call: Expr): Definition | undefined {
+    if (call.kind !== "call" || call.target.kind === "parameter") return undefined;
+    const definition = call.target.kind === "definition" ? call.target : call.target.definition;
+    if (definition === undefined || definition.isInLet || definition.parameters.length > 0) return undefined;
+    return cached(this.#changes, definition, () => this.#mayChange(definition.body)) ? undefined : definition;
+  }
+
+  #mayChange(root: Expr): boolean {
+    return [...reachedFrom([root])].some(
+      (expr) =>
+        expr.kind === "call" &&
+        (expr.target.kind === "variable" ||
+          this.#replaced.has(expr.target) ||
+          /^TLC[GS]et/.test(nativeNameOf(expr) ?? "")),
+    );
+  }
 }
 
 /** The calls outside constants that take one of several values, and the claims that depend on them. */
@@ -54,11 +76,14 @@ export interface Sampling {
 }
 
 /** A constraint is a bound, even if it draws. */
-export function listSamplings({ specification, init, next, invariants, properties, postconditions }: Spec): Sampling[] {
+export function listSamplings(spec: Spec): Sampling[] {
+  if (!expressionsOf(spec).some(isSample)) return [];
+  const { specification, init, next, invariants, properties, postconditions } = spec;
+  const constants = new ConstantDefinitions(spec);
   const all = [
-    { calls: samplesIn([specification, init, next]), claims: undefined, isLate: false },
+    { calls: samplesIn([specification, init, next], constants), claims: undefined, isLate: false },
     ...[...invariants, ...properties, ...postconditions].map((claim) => ({
-      calls: samplesIn([claim]),
+      calls: samplesIn([claim], constants),
       claims: [claim.name],
       isLate: postconditions.includes(claim),
     })),
@@ -66,13 +91,15 @@ export function listSamplings({ specification, init, next, invariants, propertie
   return all.filter(({ calls }) => calls.length > 0);
 }
 
+function isSample(expr: Expr): boolean {
+  return isDraw(expr) || guessOf(expr) !== undefined;
+}
+
 /** An entry of the configuration is no constant itself, even if it reads no variable. */
-function samplesIn(entries: readonly (Named | undefined)[]): readonly Expr[] {
+function samplesIn(entries: readonly (Named | undefined)[], constants: ConstantDefinitions): readonly Expr[] {
   const roots = entries.flatMap((each) => (each ? (bodyOf(each.expr) ?? each.expr) : []));
-  const isSample = (expr: Expr): boolean => isDraw(expr) || guessOf(expr) !== undefined;
-  if (![...reachedFrom(roots)].some(isSample)) return [];
   const partsOf = (expr: Expr): readonly Expr[] => {
-    const body = constantOf(expr) ? undefined : bodyOf(expr);
+    const body = constants.of(expr) ? undefined : bodyOf(expr);
     return body === undefined ? childrenOf(expr) : [...childrenOf(expr), body];
   };
   return [...closureOf(roots, partsOf)].filter(isSample);

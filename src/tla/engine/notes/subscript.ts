@@ -1,6 +1,7 @@
 import { asMisreading, type Diagnostic, joinCode } from "../../../base/diagnostic.js";
 import type { Declaration } from "../../core.js";
-import { is, part } from "../../evaluate/index.js";
+import { childTermsOf } from "../../evaluate/children.js";
+import { is, nativeNameOf, part, type Term } from "../../evaluate/index.js";
 import type { TlaClaim } from "../claims.js";
 import { incompleteSubscript } from "../errors.js";
 import type { Machine } from "../machine.js";
@@ -12,10 +13,10 @@ import { HiddenReads } from "../views/hidden-reads.js";
  */
 
 export function subscriptWarnings(machine: Machine): readonly Diagnostic[] {
-  const { spec, evaluator, behaviour } = machine;
+  const { spec, behaviour } = machine;
   if (behaviour?.subscript === undefined) return [];
-  const used = evaluator.uses(behaviour.subscript);
-  const missing = spec.variables.filter((variable) => !used.has(variable));
+  const listed = listWholeVariables(behaviour.subscript, machine);
+  const missing = spec.variables.filter((variable) => !listed.includes(variable));
   if (missing.length === 0) return [];
   const names = missing.map(({ name }) => name);
   const warning = incompleteSubscript(behaviour.subscript.expr.span, names);
@@ -25,6 +26,18 @@ export function subscriptWarnings(machine: Machine): readonly Diagnostic[] {
   if (steps.first !== undefined) return [asMisreading(warning, reason)];
   const claims = machine.claims.filter((claim) => mayDepend(claim, missing, machine)).map(({ name }) => name);
   return [claims.length === 0 ? warning : asMisreading(warning, reason, claims)];
+}
+
+/** A subscript such as `r.sent` or `x + y` can stay the same while its variables change. */
+function listWholeVariables(subscript: Term, machine: Machine): readonly Declaration[] {
+  const { spec, evaluator } = machine;
+  const term = evaluator.resolve(subscript);
+  if (is(term, "tuple") || is(term, "record"))
+    return childTermsOf(term).flatMap((each) => listWholeVariables(each, machine));
+  const isPartial =
+    is(term, "apply") || ["+", "-", "*", "%", "\\div", "Len", "Cardinality"].includes(nativeNameOf(term.expr) ?? "");
+  const used = evaluator.uses(term);
+  return isPartial ? [] : spec.variables.filter((variable) => used.has(variable));
 }
 
 function mayDepend(claim: TlaClaim, missing: readonly Declaration[], machine: Machine): boolean {

@@ -1,7 +1,8 @@
 import { catchFault } from "../../../engine/transition-system.js";
 import type { Expr } from "../../core.js";
+import { reachedFrom } from "../../expressions.js";
 import { contains, forEachBriefly, isExplicit, isSubset, UNSET, type Value } from "../../values/index.js";
-import { mayHaveModelValues } from "../asymmetry.js";
+import { countEvent, mayHaveModelValues } from "../asymmetry.js";
 import { patternOf } from "../binders.js";
 import { demandingName } from "../calls/arguments.js";
 import { lazy, truth, value } from "../compile.js";
@@ -145,7 +146,23 @@ export function membership(left: Term, right: Term, whole: Term, context: Contex
   const parts = byParts(right, context, false, operands);
   const test = parts ? afterOperands(operands, parts) : byValue(right, context);
   const element = reportingLookUps(value(left, context), right, context);
-  return tested(left, element, test, whole, context);
+  const { watch, heap } = context.run;
+  if (watch === undefined || !hasFilteredRange(right)) return tested(left, element, test, whole, context);
+  // The first entry outside its range may hide an error of the filter in another entry. The images show that.
+  const inAnyOrder: Member = (item) => {
+    const isMember = test(item);
+    if (!isMember && mayHaveModelValues(heap, item)) countEvent(watch, whole.expr.span);
+    return isMember;
+  };
+  return tested(left, element, inAnyOrder, whole, context);
+}
+
+/** True for a set like `[S -> {k \in Nat : 100 \div k > 1}]`. */
+function hasFilteredRange({ expr }: Term): boolean {
+  const ranges = [...reachedFrom([expr])].flatMap((each) =>
+    each.kind === "binary" && each.operator === "functionSet" ? each.right : [],
+  );
+  return [...reachedFrom(ranges)].some(({ kind }) => kind === "filter");
 }
 
 export function inclusion(left: Term, right: Term, whole: Term, context: Context): Test {
