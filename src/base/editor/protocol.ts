@@ -17,12 +17,17 @@ export type {
 /** Makes some optional members required. */
 type With<T, Name extends keyof T> = T & Required<Pick<T, Name>>;
 
-export type CompletionItem = Omit<lsp.CompletionItem, "textEdit"> & { textEdit?: lsp.TextEdit };
 export type DocumentLink = With<lsp.DocumentLink, "target">;
 export type WorkspaceEdit = With<lsp.WorkspaceEdit, "changes">;
 export type EditorDiagnostic = With<lsp.Diagnostic, "severity"> & { code: string; message: string };
 export type Hover = With<lsp.Hover, "range"> & { contents: lsp.MarkupContent };
 export type WorkspaceSymbol = With<lsp.SymbolInformation, "containerName">;
+
+export interface CompletionItem extends lsp.CompletionItem {
+  documentation?: string;
+  /** Present if the item replaces more than the word at the position. */
+  textEdit?: lsp.TextEdit;
+}
 
 export interface DocumentSymbol extends lsp.DocumentSymbol {
   /** The kind of declaration in words of the language: "variable", "invariant". */
