@@ -1,9 +1,18 @@
-/* Checks a PlusCal algorithm and the translation in its file, if they differ and nothing says which is meant. */
 import type { PlusCalUsed, Renewed } from "../base/pluscal.js";
+import { present } from "../base/present.js";
 import type { CheckResult, Status } from "../engine/result.js";
-import { startClock, withTimeLimit } from "./clock.js";
+import { type Clock, startClock, withTimeLimit } from "./clock.js";
 import { withRemarksOfOther } from "./outcome/carry-remarks.js";
 import { listUnrefuted, withUnfinished } from "./outcome/unfinished.js";
+
+/*
+ * Most specs have one version. But if a PlusCal algorithm differs from the translation in its file, and nothing says
+ * which is meant, both are checked:
+ *
+ *   const versions = new Versions(compilation, 60);
+ *   for (const { model } of versions) versions.add(await check(model, { seconds: versions.secondsLeft() }));
+ *   const { result } = versions.join();
+ */
 
 /** A result, and the compilation that its spans and traces belong to. */
 export interface Checked<C> {
@@ -11,46 +20,65 @@ export interface Checked<C> {
   readonly result: CheckResult;
 }
 
-export interface Versions<C> {
-  /** The time limit of both checks together. */
-  readonly seconds: number | undefined;
-  check(compilation: C, seconds: number | undefined): Promise<CheckResult>;
-  /** Called before the second check. If it returns false, the algorithm stays undecided. */
-  mayContinue?(ofFile: CheckResult): boolean | Promise<boolean>;
-}
-
 const WORST_LAST: readonly Status[] = ["holds", "incomplete", "fails"];
 
-/** Returns the worse result, and of equal ones that of the file. */
-export async function checkBothVersions<C extends { readonly renewed?: Renewed<C> | undefined }>(
-  compilation: C,
-  { seconds, check, mayContinue = () => true }: Versions<C>,
-): Promise<Checked<C>> {
-  const clock = startClock({ seconds });
-  const ofFile = await check(compilation, seconds);
-  const { renewed } = compilation;
-  if (renewed === undefined) return { compilation, result: ofFile };
-  const isStopped = ofFile.cut?.kind === "time" || ofFile.cut?.kind === "interrupted";
-  // A hunt in the algorithm might never end.
-  const hasFind = ofFile.isHunt && ofFile.status === "fails";
-  if (isStopped || hasFind || !(await mayContinue(ofFile))) {
-    const status = ofFile.status === "holds" ? "incomplete" : ofFile.status;
-    return { compilation, result: withVerdicts({ ...ofFile, status }, renewed, ofFile.status, "incomplete") };
+export class Versions<C extends { readonly renewed?: Renewed<C> | undefined }> {
+  /** The result of the text as it is in the file. */
+  ofFile: CheckResult | undefined;
+  #ofAlgorithm: CheckResult | undefined;
+  readonly #compilation: C;
+  readonly #seconds: number | undefined;
+  readonly #clock: Clock;
+
+  /** @param seconds the time limit of both checks together */
+  constructor(compilation: C, seconds?: number) {
+    this.#compilation = compilation;
+    this.#seconds = seconds;
+    this.#clock = startClock({ seconds });
   }
-  const found = await check(renewed.compilation, clock.secondsLeft());
-  if (needsEdits(found, renewed))
-    return { compilation, result: amended(ofFile, renewed, { error: found.faults[0]?.fault.message }) };
-  const ofAlgorithm = withTimeLimit(found, seconds);
-  const isWorse = WORST_LAST.indexOf(ofAlgorithm.status) > WORST_LAST.indexOf(ofFile.status);
-  const worse = isWorse
-    ? withRemarksOfOther(ofAlgorithm, ofFile, "translation")
-    : withRemarksOfOther(ofFile, ofAlgorithm, "algorithm");
-  const open = !isWorse && found.cut !== undefined && ofFile.cut === undefined ? listUnrefuted(found) : [];
-  const result = withUnfinished(worse, "the check of the algorithm", open);
-  return {
-    compilation: isWorse ? renewed.compilation : compilation,
-    result: withVerdicts(result, renewed, ofFile.status, ofAlgorithm.status),
-  };
+
+  /** Yields those that still need a result. If the loop is left early, the algorithm stays undecided. */
+  *[Symbol.iterator](): Generator<C> {
+    if (this.ofFile === undefined) yield this.#compilation;
+    const [{ renewed }, { cut, isHunt, status }] = [this.#compilation, present(this.ofFile)];
+    const isStopped = cut?.kind === "time" || cut?.kind === "interrupted";
+    // A hunt in the algorithm might never end.
+    const hasFind = isHunt && status === "fails";
+    if (renewed !== undefined && !isStopped && !hasFind) yield renewed.compilation;
+  }
+
+  secondsLeft(): number | undefined {
+    return this.ofFile === undefined ? this.#seconds : this.#clock.secondsLeft();
+  }
+
+  add(result: CheckResult): void {
+    if (this.ofFile === undefined) this.ofFile = result;
+    else this.#ofAlgorithm = result;
+  }
+
+  /** Returns the worse result, and of equal ones that of the file. */
+  join(): Checked<C> {
+    const [compilation, ofFile, found] = [this.#compilation, present(this.ofFile), this.#ofAlgorithm];
+    const { renewed } = compilation;
+    if (renewed === undefined) return { compilation, result: ofFile };
+    if (found === undefined) {
+      const status = ofFile.status === "holds" ? "incomplete" : ofFile.status;
+      return { compilation, result: withVerdicts({ ...ofFile, status }, renewed, ofFile.status, "incomplete") };
+    }
+    if (needsEdits(found, renewed))
+      return { compilation, result: amended(ofFile, renewed, { error: found.faults[0]?.fault.message }) };
+    const ofAlgorithm = withTimeLimit(found, this.#seconds);
+    const isWorse = WORST_LAST.indexOf(ofAlgorithm.status) > WORST_LAST.indexOf(ofFile.status);
+    const worse = isWorse
+      ? withRemarksOfOther(ofAlgorithm, ofFile, "translation")
+      : withRemarksOfOther(ofFile, ofAlgorithm, "algorithm");
+    const open = !isWorse && found.cut !== undefined && ofFile.cut === undefined ? listUnrefuted(found) : [];
+    const result = withUnfinished(worse, "the check of the algorithm", open);
+    return {
+      compilation: isWorse ? renewed.compilation : compilation,
+      result: withVerdicts(result, renewed, ofFile.status, ofAlgorithm.status),
+    };
+  }
 }
 
 /** True if the algorithm breaks no claim, but cannot be evaluated without the edits of its translation. */

@@ -2,6 +2,7 @@ import { requireWholeSteps } from "../base/whole-steps.js";
 import { isGranted } from "../check/outcome/grant-holds.js";
 import { isStateInvariant } from "../engine/outline.js";
 import type { InductionProgress } from "../index.js";
+import { checkWithin } from "../node/check-within.js";
 import type { SpecOptions } from "../node/compile-file.js";
 import { refuseTla } from "../node/compile-file.js";
 import { noInductionOf, unknownClaim } from "../node/errors.js";
@@ -12,7 +13,7 @@ import { loadFile } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { InductionLine } from "./progress.js";
 import { Interrupt } from "./supervisor/interrupt.js";
-import { checkSupervised } from "./supervisor/supervised-check.js";
+import { supervisor } from "./supervisor/supervision.js";
 import { styleFor, writeOut } from "./terminal.js";
 
 /** Default limit on reachable states: there may be infinitely many, and the inductive step needs none. */
@@ -46,7 +47,7 @@ export async function runInduct(path: string, command: InductCommand): Promise<E
   const line = command.progress || process.stderr.isTTY ? new InductionLine(command.claim) : undefined;
   const induct = { samples, seed, onProgress: (now: InductionProgress): void => line?.show(now) };
   const settings = { claims: [command.claim], continue: true, induct, ...options };
-  const result = await checkSupervised(model, settings, { workers });
+  const result = await checkWithin(model, { ...settings, supervisor }, { workers });
   line?.clear();
   interrupt.release();
   const claim = result.claims.find(({ kind, name }) => kind !== "deadlock" && name === command.claim);

@@ -16,7 +16,7 @@ import { type ExitStatus, status } from "./exit-status.js";
 import { acceptColumns, type ColumnOptions, printFigure } from "./figures.js";
 import { onSlowdown } from "./progress.js";
 import { Interrupt } from "./supervisor/interrupt.js";
-import { sendFailures } from "./supervisor/supervised-check.js";
+import { sendFailures } from "./supervisor/supervision.js";
 import { send, termination } from "./supervisor/supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 

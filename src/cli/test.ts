@@ -15,6 +15,7 @@ import type { Outline } from "../engine/outline.js";
 import { hasRemark } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
 import { isStepsModel, languageOf } from "../languages.js";
+import { checkWithin } from "../node/check-within.js";
 import { type FileCompilation, inputsOf, type SpecOptions } from "../node/compile-file.js";
 import { CANNOT_WRITE, CallError, cannotWrite } from "../node/errors.js";
 import { isStandardOutput, pathInCheckout, refuseEmptyPath, writeOutput } from "../node/files.js";
@@ -53,7 +54,7 @@ import { longTestPrinter, showPhase } from "./progress.js";
 import { readSpec } from "./read-spec.js";
 import { followRun } from "./runs/follow-run.js";
 import { Interrupt } from "./supervisor/interrupt.js";
-import { checkSupervised } from "./supervisor/supervised-check.js";
+import { supervisor } from "./supervisor/supervision.js";
 import { continueAfterReport, send, termination } from "./supervisor/supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 import {
@@ -430,9 +431,9 @@ async function runSearch(
 
 /** Searches again if the default limit has ended the search, and the system has more memory free. */
 async function checkWithRetry(model: Outline, options: InternalOptions, command: TestCommand): Promise<CheckResult> {
-  const first = await checkSupervised(model, options, command);
+  const first = await checkWithin(model, { ...options, supervisor }, command);
   const memory = memoryForRetry(first, command);
-  return memory === undefined ? first : checkSupervised(model, options, { ...command, memory });
+  return memory === undefined ? first : checkWithin(model, { ...options, supervisor }, { ...command, memory });
 }
 
 async function addProofs(

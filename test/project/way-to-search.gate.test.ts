@@ -14,13 +14,18 @@ function textOfFunction({ name, path }: (typeof calls)[number]): string {
   return present(pattern.exec(withoutComments(textOf(path)))?.[0]);
 }
 
-const way = calls.slice(calls.findIndex(({ name }) => name === "checkWithin"));
+it("the page shows at most eight calls from the command to the search, and no folder is entered twice", () => {
+  expect([calls[0]?.name, calls.at(-1)?.name]).toEqual(["runCheck", "runSearch"]);
+  expect(calls.length).toBeLessThanOrEqual(8);
+  const folders = calls.map(({ path }) => path.split("/")[1]);
+  expect(folders.filter((folder, at) => folder !== folders[at - 1])).toEqual(["cli", "node", "agenda", "check"]);
+});
 
-it.each(way.slice(1).map((callee, at) => [present(way[at]).name, callee.name, present(way[at]), callee] as const))(
-  "%s calls %s by its name, and imports it",
-  (_, name, caller, callee) => {
-    expect(textOfFunction(caller)).toMatch(new RegExp(String.raw`\b${name}\(`));
+it.each(calls.slice(1).map((callee, at) => ({ caller: present(calls[at]), callee })))(
+  "$caller.name calls $callee.name by its name, and imports it",
+  ({ caller, callee }) => {
+    expect(textOfFunction(caller)).toMatch(new RegExp(String.raw`\b${callee.name}\(`));
     expect(importedFiles(caller.path, textOf(caller.path))).toContain(callee.path);
-    expect(textOfFunction(callee)).toContain(name);
+    expect(textOfFunction(callee)).toContain(callee.name);
   },
 );

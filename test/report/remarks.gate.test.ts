@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
-import { checkBothVersions } from "../../src/check/both-versions.js";
+import { Versions } from "../../src/check/both-versions.js";
 import { joinResults } from "../../src/check/monitor/join-results.js";
 import { withoutRemarksOn, withRemarksOfOther } from "../../src/check/outcome/carry-remarks.js";
 import { status } from "../../src/cli/exit-status.js";
@@ -98,11 +98,12 @@ describe("remarks", () => {
     expect(withoutRemarksOn("A", first)).toEqual(clean);
   });
 
-  it("of a PlusCal algorithm reach the result of its translation", async () => {
+  it("of a PlusCal algorithm reach the result of its translation", () => {
     const results = [clean, withRemarks(clean, [inventRemark("open", ["Low"])])];
     const renewed = { compilation: {}, files: [], excusedFaults: [] };
-    const versions = { seconds: undefined, check: async () => present(results.shift()) };
-    const { result } = await checkBothVersions<object>({ renewed }, versions);
+    const versions = new Versions<object>({ renewed });
+    for (const _ of versions) versions.add(present(results.shift()));
+    const { result } = versions.join();
     expect(remarksOf(toReleasedCheck(result))).toMatchObject([
       { level: "open", message: expect.stringContaining("in the algorithm") },
     ]);

@@ -2,10 +2,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { check } from "../../src/agenda/check.js";
-import * as supervised from "../../src/cli/supervisor/supervised-check.js";
 import * as terminal from "../../src/cli/terminal.js";
 import { runTest, type TestCommand } from "../../src/cli/test.js";
 import { type Remark, withRemarks } from "../../src/engine/remark.js";
+import * as inNode from "../../src/node/check-within.js";
 import * as versions from "../../src/node/prove-versions.js";
 import { folderWith } from "../cli/specs.js";
 import { inventRemark, STRICT_STATUSES } from "../support/invented-remarks.js";
@@ -23,7 +23,7 @@ async function run(files: Files, strict: boolean, added: readonly Remark[] = [])
   vi.spyOn(replaceableIn(terminal), "writeOut").mockImplementation((part) => {
     text += part;
   });
-  vi.spyOn(replaceableIn(supervised), "checkSupervised").mockImplementation(async (model, options) =>
+  vi.spyOn(replaceableIn(inNode), "checkWithin").mockImplementation(async (model, options) =>
     withRemarks(await check(model, options), added),
   );
   const unset = { time: undefined, shard: undefined, root: undefined };

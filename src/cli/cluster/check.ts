@@ -12,17 +12,16 @@ import { languageOfFile } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import { LOW_LABELLING_LIMIT } from "../../engine/permutations.js";
 import type { CheckResult } from "../../engine/result.js";
+import type { Cluster } from "../../node/check-within.js";
 import { type FileCompilation, filesOf } from "../../node/compile-file.js";
 import type { FileCheckSettings } from "../../node/file-check.js";
 import { countCores } from "../../node/free-memory.js";
-import type { checkWithin } from "../../node/resource-limits.js";
 import { readVersion } from "../../node/version.js";
 import { joinWords } from "../../report/phrases.js";
 import { sanitize } from "../../report/printable-text.js";
 import type { Expander } from "../../search/cluster/expander.js";
 import { createJson, missing, readJson, type SearchFiles } from "../../search/cluster/files.js";
 import { type Store, StoreError } from "../../search/cluster/store.js";
-import { checkSupervised } from "../supervisor/supervised-check.js";
 import { writeError } from "../terminal.js";
 import { type ClusterFlags, MAX_PARTITIONS } from "./commands.js";
 import { flagMissing, notOnCluster, orStoreUnusable, otherCode, otherSearch } from "./errors.js";
@@ -88,8 +87,8 @@ export async function withStoredChoice(file: string, flags: Flags): Promise<Flag
   }
 }
 
-/** Returns a replacement of `checkWithin`. The flags have passed `refuseOptions`. */
-export function checkerFor(compilation: FileCompilation<Outline>, flags: Flags): typeof checkWithin {
+/** The flags have passed `refuseOptions`. */
+export function clusterFor(compilation: FileCompilation<Outline>, flags: Flags): Cluster {
   const check = async (model: Outline, options: CheckOptions): Promise<CheckResult> => {
     const connection = await connectForJobs(present(flags.cluster));
     try {
@@ -101,7 +100,7 @@ export function checkerFor(compilation: FileCompilation<Outline>, flags: Flags):
       connection.redis.disconnect();
     }
   };
-  return (model, options) => checkSupervised(model, options, {}, check);
+  return { check };
 }
 
 function wantedRun(compilation: FileCompilation<Outline>, flags: Flags): Run {

@@ -1,10 +1,11 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
 import { present } from "../../base/present.js";
-import { checkBothVersions } from "../../check/both-versions.js";
+import { Versions } from "../../check/both-versions.js";
 import { languageOfFile } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Progress } from "../../index.js";
+import { checkWithin } from "../../node/check-within.js";
 import { compileAnyFile, type FileCompilation } from "../../node/compile-file.js";
 import { useLanguage } from "../../report/values.js";
 import { type ExitStatus, status } from "../exit-status.js";
@@ -12,7 +13,7 @@ import { explorerSpec } from "../explorer-spec.js";
 import { ProgressLine } from "../progress.js";
 import { readSpec, useOpenTexts } from "../read-spec.js";
 import { Interrupt } from "../supervisor/interrupt.js";
-import { checkSupervised } from "../supervisor/supervised-check.js";
+import { supervisor } from "../supervisor/supervision.js";
 import { termination } from "../supervisor/supervisor-messages.js";
 import { writeOut } from "../terminal.js";
 import type { CheckReport } from "./protocol.js";
@@ -46,12 +47,12 @@ export async function runEditorCheck(path: string, { uri, model, root, workers }
       // A model of a `.steps` spec can expect several failures.
       continue: pair === undefined,
       signal: interrupt.signal,
+      supervisor,
       onProgress: (now: Progress) => progress.show(now),
     };
-    const { result, compilation } = await checkBothVersions(compiled, {
-      seconds: undefined,
-      check: (each) => checkSupervised(present(each.model), options, { workers }),
-    });
+    const versions = new Versions(compiled);
+    for (const { model: each } of versions) versions.add(await checkWithin(present(each), options, { workers }));
+    const { result, compilation } = versions.join();
     const report = reportOf(
       result,
       present(compilation.model),

@@ -2,13 +2,14 @@ import type { Progress } from "../../check/options.js";
 import type { Untraced } from "../../check/outcome/untraced.js";
 import { listRemarks } from "../../engine/remark.js";
 import type { CheckResult, Counts, FaultResult } from "../../engine/result.js";
+import { checkWithin } from "../../node/check-within.js";
 import { defaultMemory } from "../../node/free-memory.js";
 import { reclaimMemory } from "../../node/heap-watch.js";
 import { formatFinding, formatSlowdown } from "../../report/findings.js";
 import { plain } from "../../report/style.js";
 import { listCaveats, UNMEMOISED } from "../../report/verdict.js";
 import { Interrupt } from "../supervisor/interrupt.js";
-import { checkSupervised } from "../supervisor/supervised-check.js";
+import { supervisor } from "../supervisor/supervision.js";
 import { send } from "../supervisor/supervisor-messages.js";
 import { printCoverage, writeDump } from "./dumps.js";
 import {
@@ -146,7 +147,7 @@ async function searchOnce(job: Job, seconds: number | undefined, listing?: Listi
       isTemporalAtEnd: isTemporalAtEnd || switches.has("-continue"),
     };
     const result = await withinHeapSize(job, (memory, interpreterMemory) =>
-      checkSupervised(job.model, { ...options, interpreterMemory, endsAtDeadlock: true }, { workers, memory }),
+      checkWithin(job.model, { ...options, interpreterMemory, endsAtDeadlock: true, supervisor }, { workers, memory }),
     );
     return { result, isInterrupted: interrupt.signal.aborted, listing };
   } finally {

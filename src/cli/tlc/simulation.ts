@@ -4,7 +4,7 @@ import { affordableWorkers } from "../../node/resource-limits.js";
 import { NodeThreads } from "../../node/search-threads.js";
 import { onSlowdown } from "../progress.js";
 import { Interrupt } from "../supervisor/interrupt.js";
-import { sendFailures } from "../supervisor/supervised-check.js";
+import { sendFailures } from "../supervisor/supervision.js";
 import { send } from "../supervisor/supervisor-messages.js";
 import { failuresOf, keepUntraced, printFailures, printPostconditions } from "./failures.js";
 import type { Job } from "./load.js";

@@ -7,10 +7,18 @@ import { undecidedResult } from "../../check/undecided-result.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import type { Checkpoint, Progress } from "../../index.js";
+import type { Supervision, Supervisor } from "../../node/check-within.js";
 import { defaultMemory } from "../../node/free-memory.js";
-import { checkWithin, type Resources } from "../../node/resource-limits.js";
+import type { Resources } from "../../node/resource-limits.js";
 import { SlowdownLines } from "../progress.js";
 import { continueAfterReport, send, type Termination, termination } from "./supervisor-messages.js";
+
+/*
+ * The listener that tells the main thread what a check knows. If a step hangs past the time limit, the main thread
+ * terminates this thread and runs the command again. `recall` then returns what was known, in place of a search.
+ */
+
+export const supervisor: Supervisor = { recall, onBegin };
 
 /** The report of a trace with more steps takes seconds, so the limits stay in force. */
 const LONG_TRACE = 10_000;
@@ -18,24 +26,20 @@ const LONG_TRACE = 10_000;
 /** How many versions of a PlusCal spec this thread has reported for a terminated one. */
 let versions = 0;
 
-/** Runs a check and informs the main thread. Returns at once if that has terminated the same check before. */
-export async function checkSupervised(
-  model: Outline,
-  options: InternalOptions,
-  resources: Resources,
-  check = checkWithin,
-): Promise<CheckResult> {
+function recall(model: Outline, options: InternalOptions): CheckResult | undefined {
   const ended = termination();
-  if (ended !== undefined) {
-    const finished = options.hasOtherVersion ? (ended.tested[versions++] as CheckResult | undefined) : undefined;
-    const merge = (result: CheckResult, found: Untraced) => withNewFailures(result, { ...found, remarks: [] }, model);
-    return finished ?? ended.failures.reduce(merge, resultOfTerminated(model, options, ended));
-  }
+  if (ended === undefined) return undefined;
+  const finished = options.hasOtherVersion ? (ended.tested[versions++] as CheckResult | undefined) : undefined;
+  const merge = (result: CheckResult, found: Untraced) => withNewFailures(result, { ...found, remarks: [] }, model);
+  return finished ?? ended.failures.reduce(merge, resultOfTerminated(model, options, ended));
+}
+
+function onBegin(options: InternalOptions, resources: Resources): Supervision {
   send({ kind: "begun", seconds: options.seconds, isResumed: options.from !== undefined });
   if (options.from !== undefined) send({ kind: "progress", progress: savedProgress(options.from) });
   const slowdowns = new SlowdownLines();
   // A profile is a request for the causes.
-  const onSlowdown = options.onProfile ? slowdowns.write : slowdowns.add;
+  const { onSlowdown = options.onProfile ? slowdowns.write : slowdowns.add } = options;
   const onProgress = (progress: Progress): void => {
     slowdowns.advanceTo(progress.seconds);
     send({ kind: "progress", progress });
@@ -58,23 +62,20 @@ export async function checkSupervised(
     send({ kind: "known", result });
     options.onKnown?.(result);
   };
-  const listeners = {
-    onProgress,
-    onDecided,
-    onProvisional,
-    onKnown: options.hasOtherVersion ? undefined : onKnown,
-    onMemoryLimit,
-  };
-  const supervised: InternalOptions = { onSlowdown, ...options, ...listeners, isSupervised: true };
-  const result = await check(model, supervised, resources).finally(() => {
+  const onEnd = (result: CheckResult | undefined): void => {
     slowdowns.advanceTo(clock.elapsed());
     onMemoryLimit(undefined);
-  });
-  const hasLongTrace = [...result.claims, ...result.faults].some(({ trace }) => trace && lengthOf(trace) > LONG_TRACE);
-  if (options.hasOtherVersion) send({ kind: "tested", outcome: result });
-  else if (announced !== undefined && hasLongTrace) sendFailures(announced, clock.secondsLeft(), resources.memory);
-  else if (announced !== undefined) send({ kind: "decided" });
-  return result;
+    if (result === undefined) return;
+    if (options.hasOtherVersion) send({ kind: "tested", outcome: result });
+    else if (announced && hasLongTrace(result)) sendFailures(announced, clock.secondsLeft(), resources.memory);
+    else if (announced) send({ kind: "decided" });
+  };
+  const listeners = { isSupervised: true, onSlowdown, onProgress, onDecided, onProvisional, onMemoryLimit };
+  return { listeners: { ...listeners, onKnown: options.hasOtherVersion ? undefined : onKnown }, onEnd };
+}
+
+function hasLongTrace({ claims, faults }: CheckResult): boolean {
+  return [...claims, ...faults].some(({ trace }) => trace && lengthOf(trace) > LONG_TRACE);
 }
 
 export function sendFailures(found: Untraced, seconds: number | undefined, memory = defaultMemory().bytes): void {
