@@ -21,6 +21,11 @@ export function decodeLoosely(bytes: Uint8Array): string {
   return new TextDecoder(encodingOf(bytes)).decode(bytes);
 }
 
+/** Only a text in UTF-16 has zero bytes. */
+export function isBinary(bytes: Uint8Array): boolean {
+  return encodingOf(bytes) === "utf-8" && bytes.includes(0);
+}
+
 /** True if the bytes are a text in their encoding. */
 export function isValid(bytes: Uint8Array): boolean {
   return attempt(() => new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes)) !== undefined;

@@ -19,7 +19,7 @@ import { suggest } from "../base/suggest.js";
 import { languageOfFile } from "../engine/language.js";
 import { followLinks, isOpenAs, type ReplaceOptions, replaceFile, writeFully } from "./atomic-write.js";
 import { attempt } from "./attempt.js";
-import { decodeLoosely, isValid, REPLACEMENT, refuseInvalid } from "./decode-text.js";
+import { decodeLoosely, isBinary, isValid, REPLACEMENT, refuseInvalid } from "./decode-text.js";
 import {
   absolutePath,
   binaryFile,
@@ -65,7 +65,8 @@ export function readText(path: string, limit: number = limits.fileSize.value, on
 }
 
 function decodeStrictly(bytes: Buffer, path: string): string {
-  const text = refuseBinary(decodeLoosely(bytes), path);
+  if (isBinary(bytes)) throw binaryFile(path);
+  const text = decodeLoosely(bytes);
   if (text.includes(REPLACEMENT)) refuseInvalid(bytes, path);
   return text;
 }
@@ -75,13 +76,9 @@ function decodeStrictly(bytes: Buffer, path: string): string {
  * are marked, and the lexer refuses them if they are in a string. The others become U+FFFD, as checkpoints expect.
  */
 function decodeTla(bytes: Buffer, path: string): string {
-  const text = refuseBinary(decodeLoosely(bytes), path);
+  if (isBinary(bytes)) throw binaryFile(path);
+  const text = decodeLoosely(bytes);
   return isValid(bytes) ? text : text.replace(/"[^\n]*/g, (rest) => rest.replaceAll(REPLACEMENT, UNDECODABLE));
-}
-
-function refuseBinary(text: string, path: string): string {
-  if (text.includes("\0")) throw binaryFile(path);
-  return text;
 }
 
 /**

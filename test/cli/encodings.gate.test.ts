@@ -40,6 +40,11 @@ describe("a text", () => {
     expect(await streamed(bytes)).toContain(UNDECODABLE);
   });
 
+  it("may end with a NUL only in UTF-16", () => {
+    expect(readText(fileWith("a", little("a\0")))).toBe("a\0");
+    expect(() => readText(fileWith("a", latin("a\0")))).toThrow("NUL bytes");
+  });
+
   it("of TLA+ may have invalid bytes before a quote", () => {
     expect(readSpec(fileWith("A.tla", latin('(* \xe9 *) "\xe9"')))).toBe(`(* \ufffd *) "${UNDECODABLE}"`);
     expect(readSpec(fileWith("A.tla", little('(* \ud800 *) "\ud800"')))).toBe(`(* \ufffd *) "${UNDECODABLE}"`);
