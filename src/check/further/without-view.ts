@@ -57,9 +57,13 @@ export async function searchWithoutView(
   return { result, model: isComplete ? unviewed : model };
 }
 
-/** The states of a hidden log that gains an element with each step would take quadratic time and memory. */
+/**
+ * The states of a hidden log that gains an element with each step would take quadratic time and memory. After a
+ * failure, there is less to gain, so the search ends after as many states as it otherwise gets levels.
+ */
 function endIfStatesGrow({ counts, findGrowth, result }: PausedSearch, first: CheckResult): CheckResult | undefined {
-  if (counts.depth < first.counts.depth + SPARE_DEPTH) return undefined;
+  const spent = first.status === "fails" ? counts.states : counts.depth - first.counts.depth;
+  if (spent < SPARE_DEPTH) return undefined;
   const isGrowing = listRemarks("note", { remarks: findGrowth() }).some(({ details }) => details?.gainsElements);
   return isGrowing ? { ...result(), cut: { kind: "max-states", limit: counts.states } } : undefined;
 }
@@ -85,9 +89,10 @@ function withVerdictsOf(found: CheckResult, { counts, postconditions, faults: of
 }
 
 function withFailuresOf(found: CheckResult, first: CheckResult): CheckResult {
-  if (found.status !== "fails") return first;
+  // The second search has taken steps that the view hides from the first.
+  const known = withoutRemarks(first, needsAllStates);
+  if (found.status !== "fails") return first.status === "holds" ? first : known;
   const claims = first.claims.map((claim, at) => (found.claims[at]?.status === "fails" ? found.claims[at] : claim));
   const { faults } = found.faults.length > 0 ? found : first;
-  // The trace may take a step that the first search has never taken.
-  return { ...withoutRemarks(first, needsAllStates), status: "fails", claims, faults };
+  return { ...known, status: "fails", claims, faults };
 }
