@@ -139,7 +139,7 @@ function compileLoaded(
       ...subscriptWarnings(machine),
       ...dataWarnings(spec, options.host),
     ];
-    const misreadings = gapsOfWarnings(warnings);
+    const misreadings = [...gapsOfWarnings(warnings), ...spec.moduleGaps];
     const model = { ...modelOf(machine, classes), language, listSiblings: options.listSiblings, misreadings };
     return { ...refuse(warnings), model, ...data };
   } catch (error) {

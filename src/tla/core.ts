@@ -2,6 +2,7 @@ import type { Diagnostic } from "../base/diagnostic.js";
 import type { OldValueNote, PlusCalChoice, PlusCalUsed } from "../base/pluscal.js";
 import type { Source, Span } from "../base/source.js";
 import type { SpecData } from "../base/spec-data.js";
+import type { Gap } from "../engine/remarks/gap.js";
 
 /*
  * A root module with its configuration, after names are resolved. Each use of a name points to its declaration, so the
@@ -203,6 +204,8 @@ export interface Spec {
   readonly notes: readonly OldValueNote[];
   /** Which of its files are community modules, and which only have the name of one. */
   readonly moduleNotes: readonly ModuleNote[];
+  /** For each used operator of such a file that may be the published one as well as the user's own. */
+  readonly moduleGaps: readonly Gap[];
   /** True if it uses an operator of such a file with a built-in body. */
   readonly hasOverrides: boolean;
   /** Otherwise, the offsets of the texts with those bodies. */

@@ -149,7 +149,7 @@ function load(loader: Loader, options: LoadOptions): Spec | undefined {
   for (const diagnostic of diagnostics) problems.add(diagnostic);
   const root = loader.loadRoot();
   if (root === undefined) return undefined;
-  const overrides = new Overrides(loader);
+  const overrides = new Overrides(loader, { followsTlc: options.pluscal === "tlc" });
   const levels = new Levels(loader, problems);
   levels.checkAll();
   if (config === undefined || root.isIncomplete) return undefined;

@@ -1,10 +1,11 @@
 import { joinCode } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
+import type { Gap } from "../../engine/remarks/gap.js";
 import type { Definition, Expr, ModuleNote, Named, Spec } from "../core.js";
 import { reachedBy } from "../expressions.js";
 import { passOn } from "./context.js";
 import { Loader } from "./loader.js";
-import { recognise } from "./published.js";
+import { type Namesake, recognise } from "./published.js";
 import type { Module } from "./scope.js";
 
 /** Gives built-in bodies to the operators that TLC overrides, in the files of community modules. */
@@ -13,10 +14,13 @@ export class Overrides {
   readonly #notesOnOwn: ModuleNote[] = [];
   /** The name of the operator, for each new body. */
   readonly #names = new Map<Expr, string>();
+  /** The gap of each written body that may be a published one. */
+  readonly #gaps = new Map<Expr, Gap>();
   /** The offsets of the built-in texts that this has added to the file table. */
   readonly #starts: readonly number[];
 
-  constructor(loader: Loader) {
+  /** `followsTlc`: true if the doubtful operators get built-in bodies, too. */
+  constructor(loader: Loader, { followsTlc }: { readonly followsTlc: boolean }) {
     const { files } = loader;
     const first = files.nextStart;
     // Like Java code, a built-in body depends neither on the user's files nor on the configuration.
@@ -25,12 +29,18 @@ export class Overrides {
     for (const module of loader.modules) {
       const namesake = module.isBuiltIn || module.outer ? undefined : recognise(module.syntax);
       if (namesake === undefined) continue;
-      if (!namesake.isPublished) {
-        this.#notesOnOwn.push(noteOnOwn(module, namesake.overridden));
+      const { origin, overridden } = namesake;
+      const doubtful = followsTlc ? [] : namesake.doubtful;
+      for (const name of doubtful) {
+        const written = module.names.get(name);
+        if (written?.kind === "definition") this.#gaps.set(written.body, gapOf(module, name));
+      }
+      if (origin === "own" || (origin === "unclear" && !followsTlc)) {
+        this.#notesOnOwn.push(noteOnOwn(module, namesake));
         continue;
       }
       this.#published.push(module);
-      for (const name of namesake.overridden) {
+      for (const name of overridden.filter((each) => !doubtful.includes(each))) {
         const [written, builtIn] = [module, library.library(module.name)].map((each) => each?.names.get(name));
         if (written?.kind !== "definition" || builtIn?.kind !== "definition") continue;
         const body = bodyFor(written, builtIn);
@@ -44,15 +54,18 @@ export class Overrides {
   }
 
   /** `entries` are the formulas that a check evaluates. */
-  usedBy(entries: readonly (Named | undefined)[]): Pick<Spec, "moduleNotes" | "hasOverrides" | "unusedTexts"> {
-    const reached = this.#names.size === 0 ? [] : reachedBy(entries);
+  usedBy(
+    entries: readonly (Named | undefined)[],
+  ): Pick<Spec, "moduleNotes" | "moduleGaps" | "hasOverrides" | "unusedTexts"> {
+    const reached = this.#names.size + this.#gaps.size === 0 ? [] : reachedBy(entries);
     const called = reached.flatMap((expr) =>
-      expr.kind === "call" && expr.target.kind === "definition" ? (this.#names.get(expr.target.body) ?? []) : [],
+      expr.kind === "call" && expr.target.kind === "definition" ? expr.target.body : [],
     );
-    const used = [...new Set(called)].sort();
+    const used = [...new Set(called.flatMap((body) => this.#names.get(body) ?? []))].sort();
     const ofPublished = this.#published.length === 0 ? [] : [noteOnPublished(this.#published, used)];
     return {
       moduleNotes: [...ofPublished, ...this.#notesOnOwn],
+      moduleGaps: [...new Set(called.flatMap((body) => this.#gaps.get(body) ?? []))],
       hasOverrides: used.length > 0,
       unusedTexts: used.length > 0 ? [] : this.#starts,
     };
@@ -76,8 +89,18 @@ function noteOnPublished(modules: readonly Module[], used: readonly string[]): M
   return { code: "community module", span, message: subject + effect };
 }
 
-function noteOnOwn({ name, syntax }: Module, overridden: readonly string[]): ModuleNote {
+function noteOnOwn({ name, syntax }: Module, { origin, overridden }: Namesake): ModuleNote {
   const inTlc = overridden.length === 0 ? "" : `, but TLC's overrides would replace its ${joinCode(overridden)}`;
-  const message = `\`${name}\` is your own module, not the community module: it counts as it is written${inTlc}`;
+  const what =
+    origin === "own"
+      ? "is your own module, not the community module"
+      : "may be your own module, or a changed copy of the community module";
+  const message = `\`${name}\` ${what}: it counts as it is written${inTlc}`;
   return { code: "own module", span: syntax.name.span, message };
+}
+
+function gapOf({ name }: Module, operator: string): Gap {
+  const reason = `\`${operator}\` of \`${name}\` may be your own operator, or the published one that TLC overrides`;
+  const repair = `If \`${name}\` is your own module, rename it. To use the community module, delete \`${name}.tla\`.`;
+  return { code: "own module", reason, repair };
 }

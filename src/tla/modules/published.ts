@@ -13,19 +13,28 @@ interface Published {
   readonly oldest: string;
   /** The operators that TLC overrides, or whose local helpers it does. */
   readonly overridden: string;
+  /** Operators that only earlier releases have, or that had other parameters there. */
+  readonly former?: string;
+  /** True if users write the same operators with the same parameters, so that any further operator raises a doubt. */
+  readonly isCommonplace?: boolean;
 }
 
 const PUBLISHED: ReadonlyMap<string, Published> = new Map(
   Object.entries({
     BagsExt: { oldest: "BagAdd BagRemove FoldBag SumBag ProductBag", overridden: "FoldBag" },
-    Bitwise: { oldest: "& shiftR", overridden: "& | ^^ Not shiftR" },
-    Combinatorics: { oldest: "factorial choose", overridden: "factorial choose" },
+    Bitwise: { oldest: "& shiftR", overridden: "& | ^^ Not shiftR", isCommonplace: true },
+    Combinatorics: { oldest: "factorial choose", overridden: "factorial choose", isCommonplace: true },
     CSV: { oldest: "CSVWrite", overridden: "CSVWrite CSVWriteRecord CSVRead CSVRecords" },
     DyadicRationals: { oldest: "IsDyadicRational Zero One Add Half PrettyPrint", overridden: "Add Half" },
-    FiniteSetsExt: { oldest: "ReduceSet Quantify", overridden: "FoldSet Quantify kSubset" },
+    FiniteSetsExt: {
+      oldest: "ReduceSet Quantify",
+      overridden: "FoldSet Quantify kSubset",
+      former: "Sum Product Choice Range Shuffle ChooseOneUnique FoldMap FoldFunction FoldFunctionOnSet",
+    },
     Functions: {
       oldest: "Restrict Range Inverse Injection Surjection Bijection",
       overridden: "AntiFunction IsInjective FoldFunction FoldFunctionOnSet",
+      former: "FoldFunctionOnSet",
     },
     Graphs: {
       oldest: "IsDirectedGraph DirectedSubgraph UndirectedSubgraph Path AreConnectedIn IsTreeWithRoot",
@@ -36,6 +45,7 @@ const PUBLISHED: ReadonlyMap<string, Published> = new Map(
       oldest: "IOSerialize IODeserialize",
       overridden: `IOSerialize IODeserialize Serialize Deserialize IOExec IOEnvExec IOExecTemplate IOEnvExecTemplate
         IOEnv atoi`,
+      former: "IOExec",
     },
     SequencesExt: {
       oldest: "ToSet SetToSeq Reverse InsertAt ReplaceAt RemoveAt Front Last IsPrefix",
@@ -56,16 +66,21 @@ const PUBLISHED: ReadonlyMap<string, Published> = new Map(
   }),
 );
 
+/** A newer release, or a copy with additions, has at least this many published operators for each other one. */
+const PUBLISHED_PER_OTHER = 3;
+
 export interface Namesake {
-  /** False for a module of the user that only has the name of a community module. */
-  readonly isPublished: boolean;
+  /** `unclear`: it may be the user's own module, or a trimmed or edited copy. */
+  readonly origin: "published" | "own" | "unclear";
   /** Its operators that fit an override. */
   readonly overridden: readonly string[];
+  /** Those of them that may be the published ones as well as the user's own. */
+  readonly doubtful: readonly string[];
 }
 
 /**
  * A module is published if it has the oldest operators of the built-in one, or most of its present ones, with the same
- * parameters. Returns undefined unless it has the name of a community module with overrides.
+ * parameters, and few others. Returns undefined unless it has the name of a community module with overrides.
  */
 export function recognise(module: ast.Module): Namesake | undefined {
   const name = module.name.text;
@@ -78,11 +93,22 @@ export function recognise(module: ast.Module): Namesake | undefined {
     return written?.length === known.length && test(written, known);
   };
   const same = [...builtIn.keys()].filter((operator) => agrees(operator, areSame));
+  const isKnown = (operator: string): boolean => [...same, ...(published.former?.split(" ") ?? [])].includes(operator);
+  const others = [...own.keys()].filter((operator) => !isKnown(operator)).length;
+  const overridden = published.overridden.split(/\s+/).filter((operator) => agrees(operator, areRenamed));
+
   const hasOldest = published.oldest.split(" ").every((operator) => same.includes(operator));
-  return {
-    isPublished: hasOldest || same.length > builtIn.size / 2,
-    overridden: published.overridden.split(/\s+/).filter((operator) => agrees(operator, areRenamed)),
-  };
+  const hasRelease = hasOldest || same.length > builtIn.size / 2;
+  if (hasRelease && others <= (published.isCommonplace ? 0 : same.length / PUBLISHED_PER_OTHER))
+    return { origin: "published", overridden, doubtful: overridden.filter((operator) => !isKnown(operator)) };
+
+  const doubtful = overridden.filter(isKnown);
+  // The parameters of an operator like `FoldSet(op(_, _), base, set)` hardly agree by chance.
+  const hasHigherOrder = doubtful.some((operator) => own.get(operator)?.some(({ arity }) => arity > 0));
+  const mayBeCopy = hasRelease || same.length > others || hasHigherOrder;
+  return mayBeCopy && doubtful.length > 0
+    ? { origin: "unclear", overridden, doubtful }
+    : { origin: "own", overridden, doubtful: [] };
 }
 
 type Parameters = readonly ast.Declaration[];

@@ -47,7 +47,7 @@ describe("the file of a community module", () => {
   });
 
   it.each([
-    ["kSubset(size, set) == 0", "kSubset(1, {5}) = {{5}}"],
+    ["kSubset(k, S) == 0", "kSubset(1, {5}) = {{5}}"],
     ["kSubset(S, k) == 0", "kSubset({5}, 1) = 0"],
     ["kSubset(k, S, more) == 0", "kSubset(1, {5}, 1) = 0"],
   ])("has an override only if the parameters fit: %s", (definition, fact) => {
@@ -113,7 +113,8 @@ describe("the file of a community module", () => {
 
 describe("a module that only has the name of a community module", () => {
   it("keeps an operator that TLC would override", () => {
-    const Graphs = "AreConnectedIn(m, n, G) == {m, n} \\in G\nIsStronglyConnected(G) == 5\nPath(G) == {}";
+    const Graphs =
+      "AreConnectedIn(m, n, G) == {m, n} \\in G\nIsStronglyConnected(G) == 5\nPath(a, b) == {}\nNone == {}";
     const bodies = {
       M: "EXTENDS Graphs\nASSUME AreConnectedIn(1, 2, {{1, 2}}) /\\ IsStronglyConnected(0) = 5",
       Graphs,
@@ -128,5 +129,45 @@ describe("a module that only has the name of a community module", () => {
   it("is known by its parameters", () => {
     const FiniteSetsExt = SETS.replace("Quantify(S, P(_))", "Quantify(items, Test(_))");
     expect(errorsOf({ M: usingSets(`ASSUME ${FOLD} = <<3, 2, 1>>`), FiniteSetsExt })).toEqual([]);
+  });
+});
+
+describe("a module that may be the user's own or a changed copy", () => {
+  const ONLY_FOLD = SETS.slice(0, SETS.indexOf("ReduceSet"));
+  const CHOICES = "factorial[n \\in {1}] == 1\nchoose(n, k) == 12\nMine == 3";
+  const BITS = "x & y == 0\nx | y == 0\nx ^^ y == 0\nshiftR(n, pos) == 0\nNot(v) == 14";
+
+  function checkFact(name: string, text: string, fact: string, more: { pluscal?: "tlc" } = {}) {
+    const M = `EXTENDS Naturals, Sequences, ${name}\nVARIABLE q\nInit == q = 0\nNext == UNCHANGED q
+Fact == q = 0 /\\ ${fact}`;
+    const options = { ...optionsOf({ M, [name]: text }, "INIT Init NEXT Next INVARIANT Fact"), ...more };
+    return check(present(compileTla(options.text, options).model));
+  }
+
+  it.each([
+    ["is trimmed", "FiniteSetsExt", ONLY_FOLD, FOLD, "<<3, 2, 1>>", "<<1, 2, 3>>"],
+    ["is trimmed and extended", "FiniteSetsExt", `${ONLY_FOLD}A == 1\nB == 2`, FOLD, "<<3, 2, 1>>", "<<1, 2, 3>>"],
+    ["has renamed parameters", "FiniteSetsExt", `${SETS}kSubset(size, set) == {}`, "kSubset(1, {5})", "{}", "{{5}}"],
+    ["has a further operator", "Combinatorics", CHOICES, "choose(4, 2)", "12", "6"],
+    ["has another `Not`", "Bitwise", BITS, "(6 & 3)", "0", "2"],
+  ])("lets no claim hold if it %s, but `everystep tlc` follows TLC", async (_, name, text, call, written, builtIn) => {
+    const { status, gaps } = await checkFact(name, text, `${call} = ${written}`);
+    expect(status).toBe("incomplete");
+    expect(gaps).toMatchObject([{ code: "own module", repair: expect.stringContaining(`delete \`${name}.tla\``) }]);
+    expect((await checkFact(name, text, `${call} = ${builtIn}`)).status).toBe("fails");
+    expect((await checkFact(name, text, `${call} = ${builtIn}`, { pluscal: "tlc" })).status).toBe("holds");
+  });
+
+  it.each([
+    ["Combinatorics", CHOICES, "Mine = 3"],
+    ["Bitwise", BITS, "Not(1) = 14"],
+    ["Graphs", "IsStronglyConnected(G) == 5\nNodes(G) == {}", "IsStronglyConnected(0) = 5"],
+  ])("lets a claim hold that uses only the user's operators of %s", async (name, text, fact) => {
+    expect((await checkFact(name, text, fact)).status).toBe("holds");
+  });
+
+  it("is published with the operators that later releases have dropped", async () => {
+    const early = `${SETS}Sum(set) == 0\nProduct(set) == 1`;
+    expect((await checkFact("FiniteSetsExt", early, `${FOLD} = <<1, 2, 3>>`)).status).toBe("holds");
   });
 });
