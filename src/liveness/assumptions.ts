@@ -117,12 +117,14 @@ export class AssumedBehaviours {
    *
    * @throws AutomatonTooLarge
    */
-  *refute(formula: Formula, allowsPrefix: boolean): TimeSliced<Lasso | undefined> {
+  *refute(formula: Formula, allowsPrefix: boolean, onFairCycle?: () => void): TimeSliced<Lasso | undefined> {
     const formulas = this.#formulas;
     const { conjuncts } = this.assumptions;
     const unused = new Set(this.#others);
     for (let wanted = formulas.not(formula); ; ) {
-      const lasso = yield* this.#satisfy(wanted, allowsPrefix && conjuncts.length === 0);
+      // A cycle may still break an unused assumption.
+      const onCertain = unused.size === 0 ? onFairCycle : undefined;
+      const lasso = yield* this.#satisfy(wanted, allowsPrefix && conjuncts.length === 0, onCertain);
       if (lasso === undefined) return undefined;
       const truthOf = (each: Formula) => truthsAlong(lasso, each, formulas, this.truths)[0];
       const broken = [...unused].find((each) => truthOf(each) !== TRUE);
@@ -136,7 +138,7 @@ export class AssumedBehaviours {
   }
 
   /** Returns a behaviour that is fair to the groups and satisfies the formula. A lasso is preferred to a prefix. */
-  *#satisfy(formula: Formula, allowsPrefix: boolean): TimeSliced<Lasso | undefined> {
+  *#satisfy(formula: Formula, allowsPrefix: boolean, onFairCycle?: () => void): TimeSliced<Lasso | undefined> {
     const [formulas, graph] = [this.#formulas, this.#graph];
     const mayPretest = !graph.hasLoops && !isSwitchedOff("pretests");
     let prefix: Lasso | undefined;
@@ -145,7 +147,7 @@ export class AssumedBehaviours {
       const { groups, within, avoided, isAboutLoop, rest } = sortConjuncts(each, formulas);
       const fair = this.#withGroups(groups);
       if (isAboutLoop && mayPretest && !(yield* this.#hasLoop(within, avoided, fair, `loop ${each}`))) continue;
-      const options = { allowsPrefix: allowsPrefix && groups.length === 0, maxEffort: MAX_EFFORT };
+      const options = { allowsPrefix: allowsPrefix && groups.length === 0, maxEffort: MAX_EFFORT, onFairCycle };
       const lasso = yield* refute(formulas.not(rest), formulas, graph, fair, this.truths, `case ${each}`, options);
       if (lasso !== undefined && !isPrefix(lasso)) return lasso;
       prefix ??= lasso;

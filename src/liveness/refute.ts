@@ -21,6 +21,8 @@ export interface RefuteOptions {
   readonly maxEffort?: number;
   /** False to build the product even if sets of nodes show that it has no counterexample. Default true. */
   readonly usesNodeSets?: boolean;
+  /** Called as soon as the result is certain to be a lasso. The search for a short one can take much longer. */
+  readonly onFairCycle?: (() => void) | undefined;
 }
 
 /**
@@ -39,7 +41,7 @@ export function* refute(
   fair: FairGroups,
   truths: PredicateTable,
   key = "",
-  { allowsPrefix = true, maxEffort, usesNodeSets = true }: RefuteOptions = {},
+  { allowsPrefix = true, maxEffort, usesNodeSets = true, onFairCycle }: RefuteOptions = {},
 ): TimeSliced<Lasso | undefined> {
   const negation = formulas.not(formulas.withStutterValue(formula, true));
   const bits = bitsOf(graph, fair);
@@ -63,7 +65,10 @@ export function* refute(
     const product = new Product(graph, bits, automaton, truths, arena);
     yield* product.grow();
     const components = yield* fairComponents(product, bits, automaton, arena);
-    if (components.length > 0) return yield* lassoIn(components, { product, graph, fair, automaton }, isCounterexample);
+    if (components.length > 0) {
+      onFairCycle?.();
+      return yield* lassoIn(components, { product, graph, fair, automaton }, isCounterexample);
+    }
     const end = allowsPrefix ? findFinal(product, automaton) : undefined;
     return end === undefined ? undefined : prefixTo(end, product);
   });

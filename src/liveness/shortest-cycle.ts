@@ -44,9 +44,19 @@ export function* shortestCycle([first, ...others]: readonly FairComponent[], giv
   const context = { ...given, nearest: new Nearest(given.product) };
   const walk = cycleFrom(first.entry, first.vertices, context, undefined);
   if (walk === undefined) throw new Error("internal error: a component in which something is missing");
+  if (others.length === 0 && isRing(walk, first.vertices, given.product)) return rotate(walk, context);
   const search = new CycleSearch(rotate(walk, context), context);
   for (const component of [first, ...others]) yield* search.searchComponent(component);
   return search.best;
+}
+
+/** True if no other edge leaves a vertex of the walk within its component. Every start then gives the same cycle. */
+function isRing(walk: Walk, vertices: FairComponent["vertices"], product: Product): boolean {
+  return walk.every(({ vertex, edge }) => {
+    for (let other = 0; other < product.edges(vertex); other++)
+      if (other !== edge && vertices.has(product.target(vertex, other))) return false;
+    return true;
+  });
 }
 
 /** Rotates a closed walk to begin at its vertex nearest to an initial state. */

@@ -47,8 +47,9 @@ export function* checkAbstractFairness<S>(
   }
   const starved = isStarved ? yield* starvedGroups(graph, fairness, mappedFairness) : new Set<number>();
   const formulas = new Formulas();
+  const onFairCycle = (): void => announceViolation(engine, check.claim);
   for (const { name, formula, reason } of demandsOf(mappedFairness, starved, formulas)) {
-    const found = yield* refute(formula, formulas, graph, fairness, mappedFairness);
+    const found = yield* refute(formula, formulas, graph, fairness, mappedFairness, "", { onFairCycle });
     if (found === undefined) continue;
     announceViolation(engine, check.claim);
     const lasso = withReceptions(found, graph, engine.system, semantics);
