@@ -152,7 +152,7 @@ export function runWithoutModules(): CallError {
 }
 
 export function noTrace(path: string): CallError {
-  const hint = "only failed claims and reached `reachable` claims have traces; to see the verdict, use `--format text`";
+  const hint = "nothing failed, or the failure was saved without a trace; to see the verdict, use `--format text`";
   return callError("E0723", `the run \`${path}\` has no trace to show`, hint);
 }
 

@@ -76,12 +76,14 @@ export function listTraces(
 ): TitledTrace[] {
   const others = result.claims.filter((claim) => !isWalk(claim));
   return [
-    ...result.faults.map((fault) => ({
-      title: formatFaultTitle(fault),
-      trace: fault.trace,
-      failing: fault.step,
-      error: formatFaultTitle(fault),
-    })),
+    ...result.faults
+      .filter(({ trace }) => trace.states.length > 0)
+      .map((fault) => ({
+        title: formatFaultTitle(fault),
+        trace: fault.trace,
+        failing: fault.step,
+        error: formatFaultTitle(fault),
+      })),
     // The counterexamples of a walk are only parts of it.
     ...listClaimTraces(result.claims.filter(isWalk), "holds").map((each) =>
       result.run ? { ...each, title: `The run ${sanitize(result.run.name)}` } : each,

@@ -83,6 +83,14 @@ describe("a saved run", () => {
     expect([status, stderr.split("\n")[0]]).toEqual([2, `error E0723: the run \`${path}\` has no trace to show`]);
   });
 
+  it.each(["itf", "csv"])("has no %s for an error without a trace", (format) => {
+    const path = join(temporaryFolder(), "a.run");
+    const faults = everything.faults.map((fault) => ({ ...fault, trace: { states: [], variables: [] } }));
+    saveRun(path, { result: toReleasedCheck(result({ status: "fails", faults })), source });
+    const refused = { status: 2, stdout: "", stderr: expect.stringMatching(/E0723.*saved without a trace/s) };
+    expect(everystep(["trace", path, "-f", format])).toMatchObject(refused);
+  });
+
   it("is refused when it is something else", () => {
     const path = join(folderWith({ "a.run": "spec Light\n" }), "a.run");
     const { status, stderr } = everystep(["trace", path]);
