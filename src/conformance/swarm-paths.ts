@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import { groupBy } from "../report/plain-data.js";
@@ -14,6 +15,9 @@ import type { Plan, Reply } from "./planner.js";
  * Even a walk of `Renew` and `Tick` mostly lets the lease expire. So a path has a *goal*: a call that changes the
  * state, or one that does not. It takes a shortest way to that goal again and again, with its other actions between.
  * Each action is first the goal of a path without others.
+ *
+ * Often another call shows the count, as a login does after five bad passwords. So a path ends with *probes*: calls of
+ * a few other actions, first those that share arguments with the goal.
  */
 
 /** The steps after the route. A path with other actions doubles them a random number of times, up to a share of all. */
@@ -22,6 +26,7 @@ const LEAST_STEPS = 1000;
 /** A path begins with one of this many nearest edges of its kind, so that its route is short. */
 const NEAREST = 200;
 const MAX_OTHERS = 3;
+const MAX_PROBES = 3;
 /** The edges that one search for a goal may read. */
 const MAX_SEARCH = 20_000;
 
@@ -58,10 +63,10 @@ export class SwarmPaths {
     return Math.max(LEAST_STEPS, 2 * this.#kinds.length * (START + LENGTH.least));
   }
 
-  /** Takes at most this many steps. A refused call counts as one. */
+  /** Takes at most this many steps, and the probes of its last path. A refused call counts as one. */
   *plan(steps: number): Plan {
     const doublings = Math.floor(Math.log2(Math.max(1, (LENGTH.share * steps) / LENGTH.least)));
-    const alone = Math.max(LENGTH.least, Math.floor(steps / (2 * this.#kinds.length)) - START);
+    const alone = Math.max(LENGTH.least, Math.floor(steps / (2 * this.#kinds.length)) - START - MAX_PROBES);
     for (let left = steps, count = 0; left > 0 && this.#kinds.length > 0; count++) {
       const swarm = this.#drawSwarm(count);
       const route = [...this.graph.routeTo(swarm.first.from), swarm.first];
@@ -73,7 +78,9 @@ export class SwarmPaths {
   /** `count`: the number of paths before this one. */
   #drawSwarm(count: number): Swarm {
     const isAlone = count < this.#kinds.length;
-    const first = this.#draw(this.#kinds[count] ?? this.#draw(this.#kinds));
+    const first = isAlone
+      ? this.#drawBest(present(this.#kinds[count]), rateProbes)
+      : this.#draw(this.#draw(this.#kinds));
     const length = isAlone ? 0 : 1 + this.#random.below(MAX_OTHERS);
     const others = Array.from({ length }, () => this.#draw(this.#names));
     return { first, others, chance: this.#draw([0.5, 1]), hasFewArguments: isAlone || this.#random.chance(0.5) };
@@ -88,13 +95,14 @@ export class SwarmPaths {
     let way = route;
     let node = this.graph.root;
     let due: string[] = [];
-    for (let at = 0; at <= length; at++) {
+    let at = 0;
+    for (; at <= length; at++) {
       let other: Edge | undefined;
       while (other === undefined && due.length > 0) other = this.#edgeOf(present(due.pop()), node, calls);
       if (other !== undefined && hasFewArguments) calls.set(other.call.name, other.call);
       if (other === undefined && way[0]?.from !== node) way = this.#findWay(node, isGoal);
       const edge = other ?? way[0];
-      if (edge === undefined) return at;
+      if (edge === undefined) break;
       const reply = yield edge;
       if (reply === "lost" || (reply === "refused" && other === undefined)) return at;
       if (reply !== "refused") node = nodeAfter(edge, reply);
@@ -102,7 +110,22 @@ export class SwarmPaths {
       way = way.slice(1);
       if (at >= route.length - 1) due = others.filter(() => this.#random.chance(chance));
     }
-    return length;
+    return at + (yield* this.#probe(node, first.call));
+  }
+
+  /** Returns the number of steps that it has tried. */
+  *#probe(from: Node, goal: NamedCall): Generator<Edge, number, Reply> {
+    const called = new Set([goal.name]);
+    for (let node = from; called.size <= MAX_PROBES; ) {
+      const edges = node.edges.filter((edge) => this.isTaken(edge) && !called.has(edge.call.name));
+      if (edges.length === 0) break;
+      const edge = this.#drawBest(edges, ({ call }) => countSharedArguments(call, goal));
+      called.add(edge.call.name);
+      const reply = yield edge;
+      if (reply === "lost") break;
+      if (reply !== "refused") node = nodeAfter(edge, reply);
+    }
+    return called.size - 1;
   }
 
   /** Draws an edge of an action. Prefers its call in `calls`. */
@@ -126,6 +149,12 @@ export class SwarmPaths {
     return [];
   }
 
+  #drawBest(edges: readonly Edge[], rate: (edge: Edge) => number): Edge {
+    const rates = edges.map(rate);
+    const best = rates.reduce((one, other) => Math.max(one, other));
+    return this.#draw(edges.filter((_, at) => rates[at] === best));
+  }
+
   #draw<T>(items: readonly T[]): T {
     return present(items[this.#random.below(items.length)]);
   }
@@ -133,4 +162,19 @@ export class SwarmPaths {
 
 function kindOf({ call, from, to }: Edge): string {
   return `${call.name} ${from === to ? "keeps" : "changes"}`;
+}
+
+/** Counts the actions that are enabled after a goal with one of its arguments. */
+function rateProbes({ call: goal, to }: Edge): number {
+  return new Set(to.edges.flatMap(({ call }) => (countSharedArguments(call, goal) > 0 ? call.name : []))).size;
+}
+
+/** An argument with the same value counts once, and twice if it also has the same name. */
+function countSharedArguments(call: NamedCall, goal: NamedCall): number {
+  const shared = call.args.flatMap((one) =>
+    goal.args
+      .filter((other) => isDeepStrictEqual(one.value, other.value))
+      .map(({ name }) => (name === one.name ? 2 : 1)),
+  );
+  return shared.reduce((sum, each) => sum + each, 0);
 }

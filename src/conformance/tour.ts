@@ -23,8 +23,8 @@ const STEPS_FOR_PAIRS = 2000;
 const ATTEMPTS = 10;
 /** Long paths get the steps that pairs have left, but at least this many, and this share of the test before them. */
 const FOR_LONG_PATHS = { least: 1000, share: 0.1 };
-/** Swarm paths follow, with at least this share of as many steps. The others leave it to them under `maxSteps`. */
-const FOR_SWARMS = 1 / 4;
+/** Swarm paths get the last `share` of those steps, and lengthen the whole test by the fraction `further`. */
+const FOR_SWARMS = { share: 1 / 3, further: 0.09 };
 const SEED = 1;
 
 /** What is known of an edge. A larger number replaces a smaller one. */
@@ -94,9 +94,11 @@ export class Tour {
     for (let round = isFilled && maxSteps < Infinity ? maxSteps : usual; ; round *= 2) {
       const { steps } = this;
       const length = Math.min(round, maxSteps - steps);
-      const reserve = Math.floor(FOR_SWARMS * length);
-      yield* this.#follow(paths.plan(length), () => this.steps >= maxSteps - reserve || isLate());
-      yield* this.#follow(swarms.plan(Math.max(reserve, swarms.leastSteps)), isSpent);
+      const end = Math.min(maxSteps, steps + length + Math.floor(FOR_SWARMS.further * (steps + length)));
+      const reserve = Math.floor(FOR_SWARMS.share * length);
+      yield* this.#follow(paths.plan(length), () => this.steps >= steps + length - reserve || isLate());
+      const ofSwarms = swarms.plan(Math.max(end - this.steps, swarms.leastSteps));
+      yield* this.#follow(ofSwarms, () => this.steps >= end || isLate());
       if (!isFilled || isSpent() || this.steps === steps) return;
     }
   }

@@ -75,10 +75,14 @@ it.each([
 });
 
 it("a call that the spec does not need comes between the others", async () => {
-  const finds = SEEDS.map((seed) =>
-    testProgram(lease, leaseWith("read after a tick", 3), { timeout: Infinity, seed }).then(() => "", String),
-  );
-  expect((await Promise.all(finds)).join()).toContain("the lease is broken");
+  // About one seed in five draws such a path.
+  let failure = "";
+  for (let seed = 1; seed <= 20 && failure === ""; seed++)
+    failure = await testProgram(lease, leaseWith("read after a tick", 3), { timeout: Infinity, seed }).then(
+      () => "",
+      String,
+    );
+  expect(failure).toContain("the lease is broken");
 });
 
 it("a path goes on to its goal in a spec without cycles", async () => {
@@ -105,4 +109,44 @@ it("a right lease passes, also under a limit", async () => {
   const right = leaseWith("renewal", Infinity);
   expect((await testProgram(lease, right, PATIENT)).isComplete).toBe(true);
   expect((await testProgram(lease, right, { ...PATIENT, maxSteps: 3500 })).length).toBe(3500);
+});
+
+const login = modelOf(`spec Login
+  type User = 1..2  var inside: set of User = {}  var isOpen: bool = true  var page: 0..2 = 0
+  action Good(u in User) { when isOpen and u not in inside  inside := inside union {u} }
+  action Bad(u in User) { when u not in inside  page := 0 }
+  action Out(u in User) { when u in inside  inside := inside \\ {u} }
+  action Go(p in 0..2) { page := p }
+  action Restart { inside := {}  page := 0 }
+  action Toggle { isOpen := not isOpen }`);
+
+type Login = { inside: Set<unknown>; isOpen: boolean; page: unknown; bad: unknown[] };
+
+/** Locks a user out after `limit` bad passwords. Only `Good` shows that. */
+function loginWith(limit: number): Driver<Login> {
+  return {
+    start: () => ({ inside: new Set(), isOpen: true, page: 0, bad: [] }),
+    actions: {
+      Good(system, { u }) {
+        if (system.bad.filter((each) => each === u).length < limit) system.inside.add(u);
+        system.bad = system.bad.filter((each) => each !== u);
+      },
+      Bad: (system, { u }) => Object.assign(system, { page: 0, bad: [...system.bad, u] }),
+      Out: (system, { u }) => system.inside.delete(u),
+      Go: (system, { p }) => Object.assign(system, { page: p }),
+      Restart: (system) => Object.assign(system, { inside: new Set(), page: 0, bad: [] }),
+      Toggle: (system) => Object.assign(system, { isOpen: !system.isOpen, bad: [] }),
+    },
+    observe: ({ inside, isOpen, page }) => ({ inside, isOpen, page }),
+  };
+}
+
+it.each(SEEDS)("a count that only another call shows is found with the seed %i", async (seed) => {
+  const { replay } = await failureOf(testProgram(login, loginWith(5), { ...PATIENT, seed }));
+  expect(namesOf(replay)).toBe(`${"Bad ".repeat(5)}Good`);
+});
+
+it("swarm paths lengthen a test by less than a tenth", async () => {
+  const lengthWithoutSwarms = 3266;
+  expect((await testProgram(login, loginWith(Infinity), PATIENT)).length).toBeLessThan(1.1 * lengthWithoutSwarms);
 });
