@@ -317,6 +317,13 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     await expectText(page, ".outcome[aria-pressed=true] .name").toBe("Busy");
   });
 
+  it("shows the code in the reason of a claim as code", async () => {
+    const spec = "spec S\nvar n: 0..2 = 2\naction Back { n := 0 }\nstep invariant Up: let old = n: old' >= old";
+    const page = await open(linkTo(spec));
+    await showDetails(page);
+    await expectText(page, ".outcome .text code").toBe("'");
+  });
+
   it("keeps typed text over a reload, in the history, and as a draft", async () => {
     const page = await open();
     await write(page, broken);

@@ -286,19 +286,23 @@ function OutcomeLine({ session, spec, outcome }: OutcomeProps) {
   const [sign, tone] = outcome.weakness ? ["↛", "weak"] : signs[outcome.status];
   const isSaidBySign = outcome.status === "holds" || (outcome.status === "holds within" && !hasDetails.value);
   const isPlain = isSaidBySign && !outcome.isQualified;
+  const title = outcome.text.replaceAll("`", "");
   const content = (
     <>
       <span class={`sign ${outcome.isQualified ? "warn" : tone}`} aria-hidden="true">
         {sign}
       </span>
       <span>
-        <span class="name">{outcome.name}</span> <span class={isPlain ? "text brief" : "text"}>{outcome.text}</span>
+        <span class="name">{outcome.name}</span>{" "}
+        <span class={isPlain ? "text brief" : "text"}>
+          <Prose text={outcome.text} />
+        </span>
       </span>
     </>
   );
   const isShown = session.shown.value?.outcome === outcome;
   return (
-    <li title={outcome.text}>
+    <li title={title}>
       {outcome.trace === undefined ? (
         <div class="outcome">{content}</div>
       ) : (
@@ -306,7 +310,7 @@ function OutcomeLine({ session, spec, outcome }: OutcomeProps) {
           type="button"
           class="outcome"
           aria-pressed={isShown}
-          title={`Show the trace: ${outcome.text}`}
+          title={`Show the trace: ${title}`}
           onClick={() => session.showOutcome(spec, outcome)}
         >
           {content}
