@@ -126,8 +126,8 @@ async function timeMonitor() {
     "twelve appends at once, 200 MiB": await checkLog("wide"),
   };
   const rows = Object.entries(runs).map(([name, { stdout, processor, memory }]) => {
-    const { status, counts, notes = [] } = JSON.parse(stdout);
-    const cause = notes.find(({ kind }) => kind === "variable grows")?.name ?? "";
+    const { status, counts, remarks = [] } = JSON.parse(stdout);
+    const cause = remarks.find(({ code }) => code === "variable grows")?.details.name ?? "";
     return [
       name,
       status,

@@ -3,12 +3,6 @@ import { refuseUnknownOptions, type WarningOptions, warnNoEffect } from "./base/
 import type { Source } from "./base/source.js";
 import type { Outline } from "./engine/outline.js";
 import type { Remark } from "./engine/remark.js";
-import {
-  fromReleased,
-  type ReleasedCheck,
-  type ReleasedFields,
-  type ReleasedSimulation,
-} from "./engine/remarks/released-fields.js";
 import type { CheckResult, Trace } from "./engine/result.js";
 import type { SimulationResult } from "./engine/simulation-result.js";
 import { formatFigure } from "./pictures/figures.js";
@@ -25,8 +19,9 @@ import {
   tableFormats,
   traceFormats,
 } from "./report/formats/formats.js";
-import type { Warning } from "./report/remarks/of-warnings.js";
-import { remarksOf as describeRemarks, type RemarkedResult as Remarked } from "./report/remarks/remarks.js";
+import { sanitize } from "./report/printable-text.js";
+import { remarksOnWarnings, type Warning } from "./report/remarks/of-warnings.js";
+import { type RemarkedResult as Remarked, standingOf } from "./report/remarks/remarks.js";
 import { coloured, plain } from "./report/style.js";
 import { type Figure, figureOf } from "./report/titled-traces.js";
 import { formatTraceLines } from "./report/trace.js";
@@ -103,8 +98,7 @@ function formatOf<Format extends string>({ format }: FormatOptions<string>, all:
  *
  * @throws RangeError for another format, for a wrong column, or if there is no such trace
  */
-export function formatReport(given: ReleasedCheck | ReleasedSimulation, options: FormatReportOptions = {}): string {
-  const result = fromReleased(given) as CheckResult | SimulationResult;
+export function formatReport(result: CheckResult | SimulationResult, options: FormatReportOptions = {}): string {
   return inLanguage(result.language, () => {
     const { model, source = model?.source, claims, why, warnings } = options;
     vetOptions(options, [...TRACE_OPTIONS, "source", "claims", "why", "warnings"]);
@@ -153,9 +147,7 @@ export function formatDiagnostics(
 }
 
 /** The result of a check, a simulation or a proof. */
-export interface RemarkedResult extends Omit<Remarked, "remarks" | "smallSearch">, Partial<ReleasedFields> {
-  readonly smallSearch?: Partial<ReleasedFields & Pick<CheckResult, "constants" | "pluscal">> | undefined;
-}
+export type RemarkedResult = Pick<Remarked, "remarks" | "claims" | "checked">;
 
 /**
  * Returns all that qualifies the verdicts of a result. Messages are safe to print.
@@ -163,6 +155,6 @@ export interface RemarkedResult extends Omit<Remarked, "remarks" | "smallSearch"
  * @param warnings the diagnostics of the spec. Those that bear on a verdict become remarks, with their codes
  */
 export function remarksOf(result: RemarkedResult, warnings: readonly Warning[] = []): Remark[] {
-  const smallSearch = result.smallSearch && fromReleased(result.smallSearch);
-  return describeRemarks({ ...fromReleased(result), smallSearch }, warnings);
+  const all = [...remarksOnWarnings(warnings, standingOf(result).all), ...result.remarks];
+  return all.map((remark) => ({ ...remark, message: sanitize(remark.message) }));
 }

@@ -3,13 +3,10 @@ import { refuseUnknownOptions, type WarningOptions, warnNoEffect } from "./base/
 import type { CheckOptions } from "./check/options.js";
 import { type SimulateOptions, simulate as simulateModel } from "./check/simulation/simulate.js";
 import type { Outline } from "./engine/outline.js";
-import {
-  type ReleasedCheck,
-  type ReleasedSimulation,
-  toReleasedCheck,
-  toReleasedSimulation,
-} from "./engine/remarks/released-fields.js";
+import type { CheckResult } from "./engine/result.js";
+import type { SimulationResult } from "./engine/simulation-result.js";
 import { type GraphOptions, type GraphResult, stateGraph as graphOf } from "./explore/state-graph.js";
+import { toListedCheck, withListedRemarks } from "./report/remarks/remarks.js";
 import { type Compilation, type CompileOptions, compile as compileText } from "./steps/compile.js";
 
 /* The exported functions with options. An unknown option is a `TypeError`, and one without effect gets a warning. */
@@ -80,20 +77,20 @@ export function compile(text: string, options: CompileOptions & WarningOptions =
  * @throws RangeError if `options.claims` names a claim that the spec does not have
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
-export async function check(model: Outline, options: CheckOptions & WarningOptions = {}): Promise<ReleasedCheck> {
+export async function check(model: Outline, options: CheckOptions & WarningOptions = {}): Promise<CheckResult> {
   vetOptions(options, CHECK);
   if (options.hunt && options.threads)
     warnNoEffect(options, "threads", "only `checkFile` of everystep/node hunts with several workers");
-  return checkModel(model, options).then(toReleasedCheck);
+  return checkModel(model, options).then(toListedCheck);
 }
 
 /** Takes random steps, and checks invariants, step invariants and deadlock on the way. */
 export async function simulate(
   model: Outline,
   options: SimulateOptions & WarningOptions = {},
-): Promise<ReleasedSimulation> {
+): Promise<SimulationResult> {
   vetOptions(options, SIMULATE);
-  return simulateModel(model, options).then(toReleasedSimulation);
+  return simulateModel(model, options).then(withListedRemarks);
 }
 
 /** Returns the reachable states of a model and the steps between them, or their projection by some expressions. */

@@ -1,4 +1,3 @@
-import { fromReleased } from "../../src/engine/remarks/released-fields.js";
 import { check, compile } from "../../src/index.js";
 import { type Layout, layOut, type Room, type Story } from "../../src/pictures/space-time/layout.js";
 import { drawHeader, group, type Shape } from "../../src/pictures/space-time/shapes.js";
@@ -53,7 +52,7 @@ export async function formatCard(algorithm: Algorithm): Promise<string> {
 
 async function findCounterexample({ spec, failing }: Algorithm): Promise<Story> {
   const { model } = compile(SPECS[`../../${spec}`] ?? "", { model: failing });
-  const figure = model && figureOf(fromReleased(await check(model)));
+  const figure = model && figureOf(await check(model));
   if (model === undefined || figure?.violated === undefined)
     throw new Error(`The front page shows a counterexample of ${spec}, but its model ${failing} has none.`);
   return storyOf(figure.trace, model, figure);

@@ -1,7 +1,6 @@
 import { expect, it } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import { withRemarks } from "../../src/engine/remark.js";
-import { toReleasedCheck } from "../../src/engine/remarks/released-fields.js";
 import type { ProofTable } from "../../src/prove/table/result.js";
 import { inventRemark, STRICT_STATUSES } from "../../test/support/invented-remarks.js";
 import { headlineOf } from "../proof/headline.js";
@@ -19,7 +18,7 @@ it.each(levels)("a check and its HTML report show an unknown remark of the level
   for (const claims of [["Low"], []]) {
     const remark = inventRemark(level, claims);
     const result = withRemarks(await check(await modelOf(spec)), [remark]);
-    const report = await checkSpec({ spec, result: toReleasedCheck(result) }, context);
+    const report = await checkSpec({ spec, result: result }, context);
     if (report.errors !== undefined) throw new Error("the spec has errors");
     const listed = [...report.findings, ...report.notes].map(({ message }) => message);
     expect([report.headline, ...report.assumed, ...listed].join()).toContain(remark.message);

@@ -27,7 +27,7 @@ export function withNewFailures(result: CheckResult, find: Find, model: Outline)
   const { faults } = result.faults.length > 0 ? result : find;
   if (claims.length === 0 && faults.length === result.faults.length) return result;
   const failed = withFailures(withoutRemarks(result, needsAllStates), { claims, faults }, model);
-  return { ...failed, remarks: joinRemarks(failed.remarks, listRemarks("worded", find)) };
+  return { ...failed, remarks: joinRemarks(failed.remarks, listRemarks("general", find)) };
 }
 
 export function withFailures(result: CheckResult, { claims: violated, faults }: Failures, model: Outline): CheckResult {

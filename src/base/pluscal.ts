@@ -34,9 +34,8 @@ export interface Renewed<Compilation> {
   readonly excusedFaults: readonly string[];
 }
 
-/** A `CheckNote` on a use of a definition, behind an assignment to a variable that it reads. */
+/** A note on a use of a definition, behind an assignment to a variable that it reads. */
 export interface OldValueNote {
-  readonly code: "definition reads old value";
   readonly name: string;
   readonly message: string;
   readonly span: Span;

@@ -1,4 +1,3 @@
-import type { CheckNote } from "../engine/note.js";
 import type { Outline } from "../engine/outline.js";
 import { needsAllStates, type Remark, withRemarks } from "../engine/remark.js";
 import type { Searched } from "../engine/remarks/doubt.js";
@@ -27,6 +26,6 @@ export function listAssumptions(model: Outline, claims: readonly string[]): Rema
   return languageOf(model).doubts.flatMap((doubt) => doubt.assumptions?.(model, claims) ?? []);
 }
 
-export function listOmissions(model: Outline): CheckNote[] {
+export function listOmissions(model: Outline): Remark[] {
   return languageOf(model).doubts.flatMap((doubt) => doubt.omissions?.(model) ?? []);
 }

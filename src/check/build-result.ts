@@ -1,9 +1,10 @@
 import { present } from "../base/present.js";
 import type { Engine } from "../engine/engine.js";
-import type { Finding } from "../engine/finding.js";
+import { findingOn } from "../engine/finding.js";
 import { FEW_ORDERS } from "../engine/history.js";
 import { dataFilesMember, languageMember, type Outline } from "../engine/outline.js";
 import type { SymmetryUsed } from "../engine/reduction.js";
+import type { Remark } from "../engine/remark.js";
 import type { Searched, UnforcedCheck } from "../engine/remarks/doubt.js";
 import type { Gap } from "../engine/remarks/gap.js";
 import type { CheckResult, ClaimResult, Cut, EngineUsed, FaultResult } from "../engine/result.js";
@@ -114,10 +115,11 @@ function searchedBy<S>(engine: Engine<S>, search: SearchResult<S>, context: Resu
   };
 }
 
-function findCuts<S>({ model }: Engine<S>, search: SearchResult<S>): Finding[] {
-  return model.constraints.flatMap(({ name, span }, index): Finding[] => {
+function findCuts<S>({ model }: Engine<S>, search: SearchResult<S>): Remark[] {
+  return model.constraints.flatMap(({ name, span }, index): Remark[] => {
     const outside = search.verdicts.constraints[index]?.outside ?? 0;
-    return outside === 0 ? [] : [{ code: "cut off by a constraint", name, outside, span }];
+    const maxPending = model.claims.find((claim) => claim.span.start === span.start)?.linearizable?.maxPending;
+    return outside === 0 ? [] : [findingOn("cut off by a constraint", { name, outside, maxPending, span })];
   });
 }
 

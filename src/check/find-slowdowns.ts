@@ -1,6 +1,6 @@
 import { present } from "../base/present.js";
 import type { Engine, Refused } from "../engine/engine.js";
-import { NO_PLACE, type Slowdown, WIDE_STEP } from "../engine/note.js";
+import { NO_PLACE, noteOn, type Slowdown, WIDE_STEP } from "../engine/note.js";
 import { excerptOf, type Outline } from "../engine/outline.js";
 import type { WideStep } from "../engine/search-counters.js";
 import type { Session } from "./options/session.js";
@@ -31,7 +31,7 @@ export function reportLosses<S>(check: PreparedCheck<S>, plan: SearchPlan<S>, st
 /** Reports the loss of workers that the user has asked for. */
 export function reportDismissal({ wantedWorkers = 1, onSlowdown }: Session, model: Outline): void {
   const message = "the states need the memory of the threads, so one worker goes on alone";
-  if (wantedWorkers > 1) onSlowdown?.({ code: "search slowed", name: "workers", message, span: NO_PLACE }, model);
+  if (wantedWorkers > 1) onSlowdown?.(noteOn("search slowed", { name: "workers", message, span: NO_PLACE }), model);
 }
 
 /** Describes a wide step. `activity` is defined while its branches are being taken. */

@@ -1,4 +1,5 @@
-import { type CheckNote, NO_PLACE, type Slowdown } from "../engine/note.js";
+import { NO_PLACE, noteOn, type Slowdown } from "../engine/note.js";
+import { type Remark, subjectOf } from "../engine/remark.js";
 import type { SearchCounters } from "../engine/search-counters.js";
 import { workOf } from "./lowered/pace.js";
 
@@ -7,19 +8,20 @@ const NOTICEABLE_WORK = 20_000;
 
 /** Collects what costs a check its speed, its workers or its disk. Only the first of each name counts. */
 export class Slowdowns {
-  readonly notes: CheckNote[] = [];
-  readonly #onSlowdown: (note: CheckNote) => void;
+  readonly notes: Remark[] = [];
+  readonly #onSlowdown: (note: Remark) => void;
   readonly #names = new Set<string>();
   /** Undefined once a search is noticeable. */
-  #waiting: CheckNote[] | undefined = [];
+  #waiting: Remark[] | undefined = [];
 
-  constructor(onSlowdown: (note: CheckNote) => void) {
+  constructor(onSlowdown: (note: Remark) => void) {
     this.#onSlowdown = onSlowdown;
   }
 
   /** Reports it at once, and adds a note to the result unless it may vary. */
   readonly add = (slowdown: Slowdown): void => {
-    if (!slowdown.mayVary && !this.notes.some(({ name }) => name === slowdown.name)) this.notes.push(noteOf(slowdown));
+    if (!slowdown.mayVary && !this.notes.some((note) => subjectOf(note) === slowdown.name))
+      this.notes.push(noteOf(slowdown));
     if (this.#isNew(slowdown)) this.#onSlowdown(noteOf(slowdown));
   };
 
@@ -41,6 +43,6 @@ export class Slowdowns {
   }
 }
 
-function noteOf({ name, message, span = NO_PLACE }: Slowdown): CheckNote {
-  return { code: "search slowed", name, message, span };
+function noteOf({ name, message, span = NO_PLACE }: Slowdown): Remark {
+  return noteOn("search slowed", { name, message, span });
 }

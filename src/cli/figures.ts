@@ -1,7 +1,6 @@
 import { Source } from "../base/source.js";
 import { editFiles } from "../engine/crash-caveat.js";
 import type { Outline } from "../engine/outline.js";
-import { fromReleased } from "../engine/remarks/released-fields.js";
 import { ColumnError, refuseWrongColumns } from "../explore/tabulate.js";
 import type { Run } from "../node/saved-run.js";
 import { formatFigure, needsModel } from "../pictures/figures.js";
@@ -28,7 +27,7 @@ interface RunFigure {
 
 /** Returns the most important trace of a run. That of a variant must never be replayed on the spec itself. */
 export async function figureOfRun(run: Run, format: FigureFormat, { column = [] }: ColumnOptions): Promise<RunFigure> {
-  const figure = figureOf(fromReleased(run.result));
+  const figure = figureOf(run.result);
   if (figure?.variant === undefined || !needsModel(format, column)) return { figure };
   const { edits } = figure.variant;
   const { name, others } = run.source;

@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { brotliDecompressSync } from "node:zlib";
 import type { Outline } from "../engine/outline.js";
-import { type ReleasedCheck, toReleasedCheck } from "../engine/remarks/released-fields.js";
 import type { CheckResult } from "../engine/result.js";
 import type { FileCompilation, SpecOptions } from "../node/compile-file.js";
 import { withoutUnreadVariables } from "../node/unread-variables.js";
@@ -30,7 +29,7 @@ export async function formatHtml(
   const hasOtherClaims = read.input?.claims.length || checked.claims.some(({ status }) => status === "not selected");
   const status = hasOtherClaims ? undefined : checked.status;
   const { spec, shorten } = withShortPaths(explorerSpec(path, read, options), status);
-  const result = shorten(withFileNames(toReleasedCheck(read.result), shortFileNames(compilation, spec)));
+  const result = shorten(withFileNames(read.result, shortFileNames(compilation, spec)));
   const names = dataNamesOf(spec.data);
   if (names !== undefined) {
     writeError(`The page contains ${formatDataNames(names)}.\n`);
@@ -41,7 +40,7 @@ export async function formatHtml(
 }
 
 /** Renames the files in places and messages. The strings of the spec keep their values. */
-function withFileNames(result: ReleasedCheck, names: ReadonlyMap<string, string>): ReleasedCheck {
+function withFileNames(result: CheckResult, names: ReadonlyMap<string, string>): CheckResult {
   const replace = pathReplacer(names);
   return mapData(result, (value, key) => (typeof value === "string" && key !== "string" ? replace(value) : undefined));
 }

@@ -1,7 +1,6 @@
 import { createInterface } from "node:readline";
 import { Readable } from "node:stream";
 import { UNDECODABLE } from "../base/source.js";
-import { toReleasedCheck } from "../engine/remarks/released-fields.js";
 import { firstRunOf } from "../explore/first-run.js";
 import { replay } from "../explore/replay.js";
 import { createStepper, type Stepper } from "../explore/stepper.js";
@@ -45,7 +44,7 @@ export async function runStep(path: string, command: StepCommand): Promise<ExitS
   const inputs = [...inputsOf(compilation), "/dev/stdin", ...(loaded?.inputs ?? [])];
   const save = (file: string, visits: readonly Visit[]): void => {
     refuseOutput(file, SAVED_RUN, inputs);
-    saveRun(file, { result: toReleasedCheck(walkResult(visits, stepper)), source: model.source, ...files });
+    saveRun(file, { result: walkResult(visits, stepper), source: model.source, ...files });
     writeError(formatSavedVariables(file, files));
   };
   const hasOtherConstants = Object.keys(command.constants ?? {}).length > 0;

@@ -1,6 +1,5 @@
 import { isStackOverflow } from "../base/limits.js";
 import type { Outline } from "../engine/outline.js";
-import { fromReleased } from "../engine/remarks/released-fields.js";
 import { damagedRun, noTrace } from "../node/errors.js";
 import { loadRun, type Run } from "../node/saved-run.js";
 import { needsModel } from "../pictures/figures.js";
@@ -27,7 +26,7 @@ export interface TraceCommand extends TraceDisplay, ColumnOptions {
  */
 export async function runTrace(path: string, { format, ...display }: TraceCommand): Promise<ExitStatus> {
   const run = loadRun(path);
-  const [result, source] = [fromReleased(run.result), run.source];
+  const [result, source] = [run.result, run.source];
   useLanguage(result.language);
   if (format === "html") return printPage(run);
   if (isFigureFormat(format)) return printRunFigure(path, run, format, display);
@@ -56,7 +55,7 @@ async function printPage(run: Run): Promise<ExitStatus> {
   const { compilation, options } = await compileAnySaved(run.source.name, run);
   if (compilation.model === undefined) printDiagnostics(compilation, "text");
   if (compilation.model === undefined) return status.wrong;
-  writeOut(await formatHtml(run.source.name, compilation, options, fromReleased(run.result)));
+  writeOut(await formatHtml(run.source.name, compilation, options, run.result));
   return status.holds;
 }
 

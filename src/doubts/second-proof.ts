@@ -1,7 +1,7 @@
 import type { ClaimKind } from "../base/claims.js";
 import type { Span } from "../base/source.js";
 import type { CrashEdit } from "../engine/crash-caveat.js";
-import type { Caveat } from "../engine/remark.js";
+import type { Caveat } from "../engine/remarks/caveat.js";
 import type { Cut, Explanation, FaultResult, NamedValue, Trace, Wait } from "../engine/result.js";
 import type { Model } from "../steps/model.js";
 

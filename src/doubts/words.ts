@@ -3,30 +3,11 @@ import { atomicity } from "./atomicity/words.js";
 import { busyWaits } from "./busy-waits/words.js";
 import { calls } from "./calls/words.js";
 import { crashes } from "./crashes/words.js";
-import { emptyClaims } from "./empty-claims/words.js";
 import { falseEnds } from "./false-ends/words.js";
-import { forcedBranches } from "./forced-branches/words.js";
 import { lateWaits } from "./late-waits/words.js";
-import { mergedSums } from "./merged-sums/words.js";
-import { uncheckedClaims } from "./unchecked-claims/words.js";
-import { unrelatedNames } from "./unrelated-names/words.js";
-import { untakenSteps } from "./untaken-steps/words.js";
 
 /** The page loads these without the checker. Only a doubt with words besides its messages has an entry. */
-const WORDS: readonly Words[] = [
-  atomicity,
-  busyWaits,
-  calls,
-  crashes,
-  emptyClaims,
-  falseEnds,
-  forcedBranches,
-  lateWaits,
-  mergedSums,
-  uncheckedClaims,
-  unrelatedNames,
-  untakenSteps,
-];
+const WORDS: readonly Words[] = [atomicity, busyWaits, calls, crashes, falseEnds, lateWaits];
 
 export const WORDINGS: ReadonlyMap<string, Wording> = new Map(WORDS.flatMap((words) => Object.entries<Wording>(words)));
 

@@ -1,5 +1,14 @@
+import { joinList } from "../base/diagnostic.js";
 import type { Count } from "./datum.js";
-import { type HasRemarks, listRemarks } from "./remark.js";
+import { NO_PLACE } from "./note.js";
+import { type CodeOf, type HasRemarks, listRemarks, type Remark, remarkOn } from "./remark.js";
+import { abridgeList, toClause } from "./remarks/phrases.js";
+
+/*
+ * Makes the remarks of the group `assumption`, and their sentences:
+ *
+ *     Liveness assumes weak fairness of Worker. The real system must eventually take these steps.
+ */
 
 /** What the real system has to guarantee for the verdicts to apply to it. It changes no status. */
 export interface Assumed {
@@ -10,10 +19,6 @@ export interface Assumed {
   /** The channels whose `max` made a `send` wait. If that was not recorded in all states, all with a `max`. */
   readonly mailboxes?: readonly FullMailbox[] | undefined;
 }
-
-export type Assumption =
-  | (Pick<Assumed, "fairness" | "fairLoss"> & { readonly code: "fairness assumed" })
-  | (Pick<Assumed, "mailboxes"> & { readonly code: "senders wait" });
 
 export interface AssumedFairness {
   /** Omitted for a temporal conjunct of a TLA+ specification that is neither `WF` nor `SF`. */
@@ -27,15 +32,84 @@ export interface FullMailbox {
   readonly max: Count;
 }
 
-export function remarksOnAssumed({ fairness, fairLoss, mailboxes }: Assumed): Assumption[] {
-  const ofLiveness = { ...(fairness?.length && { fairness }), ...(fairLoss && { fairLoss }) };
+export function remarksOnAssumed({ fairness, fairLoss, mailboxes }: Assumed): Remark[] {
+  const remarksOn = (code: CodeOf<"assumption">, details: Assumed): Remark[] => {
+    const text = describeAssumed(details, { isFull: true }).flat().join(" ");
+    return text === "" ? [] : [remarkOn(code, { claims: [], span: NO_PLACE, message: toClause(text), details })];
+  };
   return [
-    ...(fairness?.length || fairLoss ? [{ code: "fairness assumed", ...ofLiveness } as const] : []),
-    ...(mailboxes?.length ? [{ code: "senders wait", mailboxes } as const] : []),
+    ...remarksOn("fairness assumed", { ...(fairness?.length && { fairness }), ...(fairLoss && { fairLoss }) }),
+    ...remarksOn("senders wait", { mailboxes }),
   ];
 }
 
-export function assumedBy(result: HasRemarks): Assumed | undefined {
-  const parts = listRemarks("assumption", result).map(({ code, ...part }) => part);
-  return parts.length === 0 ? undefined : Object.assign({}, ...parts);
+export function assumedBy(result: HasRemarks): Assumed {
+  return Object.assign({}, ...listRemarks("assumption", result).map(({ details }) => details));
+}
+
+/** Two sentences: what a verdict assumes, and what that means for the real system. */
+type Sentences = readonly [assumption: string, meaning: string];
+
+interface Length {
+  /** True if the fairness is not shortened. */
+  readonly isFull: boolean;
+}
+
+/** The characters for all fairness of a line, and for one name. Each strength keeps at least one name. */
+const MAX_LENGTH = 80;
+const MAX_NAME_LENGTH = 48;
+
+export function describeAssumed(assumed: Assumed, { isFull = false } = {}): Sentences[] {
+  const { fairness = [], fairLoss = [], mailboxes = [] } = assumed;
+  const channels = mailboxes.map(({ channel, max }) => `${channel} (max ${max})`);
+  return [
+    ...(fairness.length > 0 ? [describeFairness(fairness, { isFull })] : []),
+    ...(fairLoss.length > 0 ? [describeFairLoss(fairLoss)] : []),
+    ...(mailboxes.length > 0 ? [describeMailboxes(channels)] : []),
+  ];
+}
+
+function describeFairness(all: readonly AssumedFairness[], { isFull }: Length): Sentences {
+  // The earlier ones can hide more.
+  const groups = [undefined, "strong", "weak"].flatMap((strength) => {
+    const names = all.filter((each) => each.strength === strength).map(({ name }) => formatName(name, { isFull }));
+    return names.length === 0 ? [] : { strength, names, shown: names.length };
+  });
+  const format = (): string => groups.map(formatGroup).join(", and ");
+  for (const group of groups.toReversed())
+    while (!isFull && group.shown > 1 && format().length > MAX_LENGTH) group.shown--;
+  const duty = all.every(({ strength }) => strength) ? "eventually take these steps" : "guarantee that";
+  return [`Liveness assumes ${format()}.`, `The real system must ${duty}.`];
+}
+
+function describeFairLoss(channels: readonly string[]): Sentences {
+  return [
+    `Liveness assumes fair loss in ${joinList(channels)}.`,
+    "A message that the real system loses infinitely often must be received infinitely often.",
+  ];
+}
+
+interface Group {
+  readonly strength: string | undefined;
+  readonly names: readonly string[];
+  readonly shown: number;
+}
+
+function formatGroup({ strength, names, shown }: Group): string {
+  const list = joinList(abridgeList(names, shown));
+  return strength === undefined ? list : `${strength} fairness of ${list}`;
+}
+
+function formatName(name: string, { isFull }: Length): string {
+  const characters = [...name];
+  const isCut = !isFull && characters.length > MAX_NAME_LENGTH;
+  const text = (isCut ? [...characters.slice(0, MAX_NAME_LENGTH - 1), "…"] : characters).join("");
+  return /^[\w.!]+(\([\w, ]*\)[\w.]*)?$/.test(text) ? text : `\`${text}\``;
+}
+
+export function describeMailboxes(channels: readonly string[]): Sentences {
+  return [
+    `Assumes that senders wait while ${joinList(channels, "or")} is full.`,
+    "If real senders do not, `max` can hide a bug.",
+  ];
 }

@@ -1,15 +1,6 @@
 import type { Source, Span } from "../base/source.js";
 import type { StoredFile } from "../base/sources/read-log.js";
 
-/**
- * How a verdict may depend on the rules of `on crash`.
- *
- * - `crash at done`: a crash after the last statement of a process would break a claim.
- * - `possible only by crash`: from some state, only a crash leads to the goal of an `always possible`.
- * - `reachable only by crash`: every path to the goal of a `reachable` has a crash.
- */
-export type CrashCaveatKind = "crash at done" | "possible only by crash" | "reachable only by crash";
-
 /** A change of the spec after which an ordinary check covers the subject of a caveat. */
 export interface CrashRepair {
   /** Sentences, with code in backquotes. */

@@ -1,110 +1,106 @@
+import { joinList } from "../base/diagnostic.js";
 import type { Span } from "../base/source.js";
-import type { Count } from "./datum.js";
+import { type CodeOf, type Remark, type RemarkDetails, remarkOn, rowOf, subjectOf } from "./remark.js";
+import { pluralize, withoutLayout } from "./remarks/phrases.js";
 
-/** A remark that is stored as facts. A report finds its words, and the claims that it is about. */
-export type Finding = (Coded<UnplacedFinding> | WordedFinding) & {
+/*
+ * Makes the remarks of the group `finding`. Several searches, and the reader of stored files, share their words:
+ *
+ *     findingOn("step never taken", { name: "Send", span }).message === "Send is never taken"
+ */
+
+export interface FindingFacts {
   readonly span: Span;
-  /** The code that a later release has given it. */
-  readonly laterCode?: string | undefined;
-  /** True if the step is taken, but never ends inside a rung. Only the search of that rung has such a finding. */
-  readonly isOfRung?: true;
+  /** The step, variable, fairness or other part of the spec. For a finding on one claim, that claim. */
+  readonly name: string;
+  /** The idle part of that claim. */
+  readonly text?: string | undefined;
+  /** The kind of `name`: `variable`, `channel` or `constant`. */
+  readonly what?: string | undefined;
+  /** Code that repairs the spec. */
+  readonly instead?: string | undefined;
+  /** The claims that would fail without a forced branch. */
+  readonly claims?: readonly string[] | undefined;
+  /** The number of states that a constraint has cut off. */
+  readonly outside?: number | undefined;
+  /** Present if that constraint is the bound of a `linearizable` claim. */
+  readonly maxPending?: number | undefined;
+  /** Replaces the usual words. A code without a row in `WORDS` needs it. */
+  readonly message?: string | undefined;
+  readonly details?: RemarkDetails | undefined;
+}
+
+const WORDS: Partial<Record<CodeOf<"finding">, (facts: FindingFacts) => string>> = {
+  "step never taken": ({ name }) => `${name} is never taken`,
+  "label never reached": ({ name }) => `label ${name} is never reached`,
+  "step changes nothing": ({ name }) => `${name} is taken, but never changes anything`,
+  "left side never true": ({ name, text }) => `in ${name}, ${quote(text)} is never true, so its \`=>\` holds trivially`,
+  "leads from nowhere": ({ name, text }) => `in ${name}, ${quote(text)} is never true, so its \`~>\` holds trivially`,
+  "always over an empty set": ({ name, text }) => `in ${name}, ${quote(text)} ranges over a set that is always empty`,
+  "true of every behaviour": ({ name }) => `${name} is always true, whatever the steps do`,
+  "needs no step": ({ name }) =>
+    `${name} would also hold if no step were ever taken, so it says nothing about progress`,
+  "fair to nothing": ({ name }) => `${quote(name)} has no effect: none of these steps ever changes anything`,
+  "no fair behaviour": ({ name }) => `no behaviour satisfies the fairness of ${name}, so no liveness claim can fail`,
+  "fair branch only stutters": describeStutteringBranch,
+  "equal values add once": ({ name, instead }) =>
+    `equal values in ${quote(name)} are added once; to add each: ${quote(instead)}`,
+  "no claim depends on": ({ what, name }) => `no claim depends on the ${what} ${name}`,
+  "no model checks": ({ name }) => `no model checks ${name}: add \`holds ${name}\` to a model`,
+  "model checks no claim": ({ name }) =>
+    `model ${name} names no claims, so it checks none: add \`holds\` and their names`,
+  "symmetry broken": ({ name }) => `the spec breaks the symmetry ${name}, so TLC may miss states: remove \`SYMMETRY\``,
+  "view assumed": ({ name }) => `only one state with each value of the \`VIEW\` ${name} was checked and expanded`,
+  "class not used": ({ name }) => `${name} was not used, but TLC would replace definitions of its module with it`,
+  "cut off by a constraint": describeCutOff,
 };
 
-type Coded<F> = F extends UnplacedFinding
-  ? Omit<F, "kind" | "code" | "hiddenFrom"> & { readonly code: F["kind"] }
-  : never;
+export function findingOn(code: CodeOf<"finding">, facts: FindingFacts): Remark {
+  const { span, name, claims = [], message = WORDS[code]?.(facts) ?? code, details } = facts;
+  const named = rowOf({ code })?.about === "one claim" ? [name] : claims;
+  return remarkOn(code, { claims: named, span, message, details: { name, ...details } });
+}
 
-type WordedFinding = { readonly message: string } & (
-  | { readonly code: "procedure never called"; readonly name: string }
-  /** An assignment to `name` has no step of its own. Such a step would break the claims of `hiddenFrom`. */
-  | { readonly code: "hidden race"; readonly name: string; readonly hiddenFrom: readonly string[] }
-  | {
-      readonly code: "calls never overlap" | "arm never used" | "result never checked" | "object never read";
-      readonly claim: string;
-      readonly text: string;
-    }
-);
+function quote(code = ""): string {
+  return `\`${withoutLayout(code)}\``;
+}
+
+function describeStutteringBranch({ name, instead, claims = [] }: FindingFacts): string {
+  const effect = claims.length === 0 ? "" : `, without which ${joinList(claims)} would fail`;
+  const advice =
+    instead === undefined
+      ? "to let it do nothing for ever, remove its fairness"
+      : `to let the process stay for ever, make it fair only by ${quote(instead)}`;
+  const finding = `a branch of ${name} only stutters, so fairness forces another branch${effect}`;
+  return `${finding}; ${advice}. If the real system guarantees that branch or outcome, declare fairness for it`;
+}
+
+function describeCutOff({ name, outside = 0, maxPending }: FindingFacts): string {
+  const [states, them] = [pluralize(outside, "state"), outside === 1 ? "it" : "them"];
+  if (maxPending === undefined)
+    return `constraint ${name} cut off ${states}: claims were checked in ${them}, but no steps were taken from ${them}`;
+  const cut = `the bound of ${pluralize(maxPending, "abandoned call")} cut off ${states}`;
+  return `${cut}: to raise it, write \`pending max ${maxPending + 2}\` before the brace`;
+}
 
 /** The findings about a step that does nothing. */
 export const IDLE_STEPS: readonly string[] = ["step never taken", "label never reached", "step changes nothing"];
 
-export type UnplacedFinding =
-  /** `step changes nothing`: no step of the action or label changed the state. */
-  | {
-      readonly kind: "step never taken" | "label never reached" | "step changes nothing";
-      readonly name: string;
-      /** The code of its remark, if `kind` does not describe it. */
-      readonly code?: string | undefined;
-      /** The finding in the terms of a PlusCal algorithm. */
-      readonly message?: string | undefined;
-      /** Present if an assignment to `name` has no step of its own: the claims that such a step would break. */
-      readonly hiddenFrom?: readonly string[] | undefined;
-    }
-  /**
-   * `leads from nowhere`: the left side of a `~>` is never true. `needs no step`: the property would also be true if no
-   * step were ever taken.
-   */
-  | {
-      readonly kind: "left side never true" | "leads from nowhere" | "needs no step" | "always over an empty set";
-      readonly claim: string;
-      readonly text: string;
-      /** The code of its remark, if `kind` does not describe it. */
-      readonly code?: string | undefined;
-      /** The finding in the terms of TLA+. It names a string that occurs in no state. */
-      readonly message?: string | undefined;
-    }
-  /** The claim would be true of any spec. */
-  | {
-      readonly kind: "true of every behaviour";
-      readonly claim: string;
-      readonly text: string;
-      /** The code of its remark, if `kind` does not describe it. */
-      readonly code?: string | undefined;
-      readonly message?: string | undefined;
-    }
-  | {
-      readonly kind: "no claim depends on";
-      readonly what: "variable" | "channel" | "constant";
-      readonly name: string;
-    }
-  /** No step of the `fairness` is ever enabled and changes the state, unless `unassigned` gives another reason. */
-  | {
-      readonly kind: "fair to nothing";
-      readonly name: string;
-      /** The variables of its subscript to which the TLA+ action `name` gives no value. */
-      readonly unassigned?: readonly string[] | undefined;
-      readonly message?: string | undefined;
-    }
-  /** No behaviour satisfies the temporal conjuncts of the specification `name`. */
-  | { readonly kind: "no fair behaviour"; readonly name: string }
-  /**
-   * A branch of a fair label or action changes nothing, so it cannot put off the other branches. `instead`: for a
-   * process, a `fairness` declaration that leaves the label out. `claims`: those that would then fail.
-   */
-  | {
-      readonly kind: "fair branch only stutters";
-      readonly name: string;
-      readonly instead: string | undefined;
-      readonly claims?: readonly string[] | undefined;
-    }
-  /** Numbers are added over a set, which merges equal values. `instead`: an expression that adds each. */
-  | { readonly kind: "equal values add once"; readonly name: string; readonly instead: string }
-  /** No model of the spec names the claim; or the chosen model expects counts and names no claim. */
-  | { readonly kind: "no model checks" | "model checks no claim"; readonly name: string }
-  /** An `EXCEPT` of TLA+ with a key outside the domain, which changes nothing. */
-  | { readonly kind: "update outside domain"; readonly name: string; readonly message: string }
-  /** A TLA+ spec tells apart values that its `SYMMETRY` permutes; or its `VIEW` decided which states were the same. */
-  | {
-      readonly kind: "symmetry broken" | "view assumed";
-      readonly name: string;
-      /** Present if the span is a place that reads what the view hides. */
-      readonly message?: string | undefined;
-    }
-  /** The file `name` has Java code for a TLA+ module. TLC would run it in place of the module's definitions. */
-  | { readonly kind: "class not used"; readonly name: string }
-  | { readonly kind: "cut off by a constraint"; readonly name: string; readonly outside: Count };
+/** The findings about fairness that has no effect. */
+export const IDLE_FAIRNESS: readonly string[] = ["fair to nothing", "fair action omits variables"];
 
 /** True for the finding that the fairness of this step has no effect. */
-export function isFairTo(finding: Finding, step: string): boolean {
-  return finding.code === "fair to nothing" && finding.name.split(/[^\w!.]+/).includes(step);
+export function isFairTo(finding: Remark, step: string): boolean {
+  return (
+    IDLE_FAIRNESS.includes(finding.code) &&
+    subjectOf(finding)
+      .split(/[^\w!.]+/)
+      .includes(step)
+  );
+}
+
+/** Returns the claim of a finding that says that it tests nothing, or less than it seems to. */
+export function emptiedClaimOf(remark: Remark): string | undefined {
+  const row = rowOf(remark);
+  return row?.group === "finding" && row.about === "one claim" ? remark.claims[0] : undefined;
 }

@@ -6,7 +6,7 @@ import { checkClaims } from "../check/check-claims.js";
 import { compareExpectations, unreducedOptions } from "../check/expectations.js";
 import type { CheckOptions } from "../check/options.js";
 import { listRemarks, type Remark } from "../engine/remark.js";
-import type { CheckResult, Finding } from "../engine/result.js";
+import type { CheckResult } from "../engine/result.js";
 import type { Solver } from "../prove/solver/session.js";
 import { joinWords } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
@@ -77,7 +77,7 @@ type Verdict = Omit<Grade, "ignored">;
 const rightAnswers = new WeakMap<Lab, Map<string, Verdict>>();
 
 /** The findings of the solution, by the case of a model. */
-const solutionFindings = new WeakMap<Lab, Map<Case, readonly Finding[]>>();
+const solutionFindings = new WeakMap<Lab, Map<Case, readonly Remark[]>>();
 
 /** The further remarks of the solution, by the name of a model. */
 const solutionRemarks = new WeakMap<Lab, Map<string, readonly Remark[]>>();
@@ -222,7 +222,7 @@ class Grading {
     if (isCut || runs?.status === "limit") return limit(result);
 
     const suspect = suspectFindings(result);
-    const known = cached(solutionFindings, lab, () => new Map<Case, readonly Finding[]>());
+    const known = cached(solutionFindings, lab, () => new Map<Case, readonly Remark[]>());
     const solution = suspect.length > 0 && !known.has(values) && input().solution?.model;
     if (solution) {
       const own = await checkQuickly(this.given, solution, () => ({ ...this.#remaining(), continue: true }));

@@ -1,7 +1,7 @@
 import { present } from "../base/present.js";
 import type { CheckOptions } from "../check/options.js";
 import { grantHolds } from "../check/outcome/grant-holds.js";
-import { isOfForm, withoutRemarks } from "../engine/remark.js";
+import { isInGroup, withoutRemarks } from "../engine/remark.js";
 import type { CheckResult, ClaimResult, FaultResult, Trace, TraceState, TraceStep, Wait } from "../engine/result.js";
 import { StepMatcher } from "../explore/match-step.js";
 import { isSameActor } from "../explore/step-choices.js";
@@ -124,7 +124,10 @@ export class HintBuilder {
 
   #resultOf(shown: Shown): CheckResult {
     // A remark can quote hidden text.
-    const result = withoutRemarks(this.#input.result, (each) => isOfForm("worded", each) || isOfForm("finding", each));
+    const result = withoutRemarks(
+      this.#input.result,
+      (each) => isInGroup("general", each) || isInGroup("finding", each),
+    );
     const empty = { ...result, claims: [], faults: [], constraints: [], noStart: undefined };
     if ("fault" in shown) return { ...empty, faults: [this.#secrets.fault(shown.fault)] };
     if ("claim" in shown) return { ...empty, claims: [this.#secrets.claim(shown.claim)] };

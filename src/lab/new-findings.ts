@@ -1,29 +1,28 @@
 import { present } from "../base/present.js";
 import { writtenName } from "../engine/outline.js";
-import { listRemarks } from "../engine/remark.js";
-import type { CheckResult, Finding } from "../engine/result.js";
-import { formatFinding } from "../report/findings.js";
+import { listRemarks, type Remark, subjectOf } from "../engine/remark.js";
+import type { CheckResult } from "../engine/result.js";
 import type { Model } from "../steps/model.js";
 import type { CallSite, Expr, Label } from "../typed/ir/ir.js";
 import { hasPart } from "../typed/ir/visit.js";
 
 /** Returns the findings of an answer that can mean that it passes a model vacuously. */
-export function suspectFindings(result: CheckResult): readonly Finding[] {
+export function suspectFindings(result: CheckResult): readonly Remark[] {
   return listRemarks("finding", result).filter(
     ({ code }) => code !== "cut off by a constraint" && code !== "no model checks",
   );
 }
 
 /** Returns those of the findings that the solution does not have. */
-export function withoutKnown(findings: readonly Finding[], known: readonly Finding[]): readonly Finding[] {
-  const texts = new Set(known.map(formatFinding));
-  return findings.filter((finding) => !texts.has(formatFinding(finding)));
+export function withoutKnown(findings: readonly Remark[], known: readonly Remark[]): readonly Remark[] {
+  const texts = new Set(known.map(({ message }) => message));
+  return findings.filter(({ message }) => !texts.has(message));
 }
 
 /** Returns a label that is never reached, with a checked claim that names it. */
-export function findDeadLabel(findings: readonly Finding[], { processes, ...model }: Model, { claims }: CheckResult) {
+export function findDeadLabel(findings: readonly Remark[], { processes, ...model }: Model, { claims }: CheckResult) {
   const checked = claims.filter(({ status }) => status !== "not selected").map(({ name }) => name);
-  const dead = findings.flatMap((finding) => (finding.code === "label never reached" ? [finding.name] : []));
+  const dead = findings.flatMap((finding) => (finding.code === "label never reached" ? [subjectOf(finding)] : []));
   for (const finding of findings) {
     if (finding.code !== "label never reached") continue;
     const isLabel = (expr: Expr): boolean => {
@@ -36,12 +35,12 @@ export function findDeadLabel(findings: readonly Finding[], { processes, ...mode
         const within = process.labels.filter(({ copyOf }) => copyOf?.calls.some(({ path }) => path === call.path));
         return within.every((label) => named.includes(label)) && within.some((label) => !dead.includes(nameOf(label)));
       };
-      return named.some((label) => nameOf(label) === finding.name && !label.copyOf?.calls.some(isLiveCall));
+      return named.some((label) => nameOf(label) === subjectOf(finding) && !label.copyOf?.calls.some(isLiveCall));
     };
     const claim = model.claims.find(
       ({ name, predicate }) => checked.includes(name) && predicate && hasPart(predicate, model.definitions, isLabel),
     );
-    if (claim !== undefined) return { label: finding.name, claim: claim.name };
+    if (claim !== undefined) return { label: subjectOf(finding), claim: claim.name };
   }
   return undefined;
 }

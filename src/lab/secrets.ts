@@ -1,11 +1,11 @@
 import type { Diagnostic } from "../base/diagnostic.js";
 import { lineAt } from "../base/sources/locate.js";
+import { emptiedClaimOf } from "../engine/finding.js";
 import type { Remark } from "../engine/remark.js";
-import { withKind } from "../engine/remarks/released-fields.js";
-import type { ClaimResult, FaultResult, Finding, NamedValue, Trace, TraceStep, Wait } from "../engine/result.js";
+import type { ClaimResult, FaultResult, NamedValue, Trace, TraceStep, Wait } from "../engine/result.js";
 import type { Fault, Part } from "../engine/transition-system.js";
-import { formatFinding } from "../report/findings.js";
 import { joinWords } from "../report/phrases.js";
+import { sanitize } from "../report/printable-text.js";
 import type { Model } from "../steps/model.js";
 import type { Declaration } from "../steps/syntax/ast.js";
 import { hiddenFiles } from "./hidden-imports.js";
@@ -78,10 +78,10 @@ export class Secrets {
   }
 
   /** Returns the sentence of a finding. */
-  finding(finding: Finding): string {
-    if (!this.#covers(finding)) return formatFinding(finding);
-    const subject = "claim" in finding ? finding.claim : "a hidden part of the lab";
-    return `${subject} has the finding "${withKind(finding).kind}"`;
+  finding(finding: Remark): string {
+    if (!this.#covers(finding)) return sanitize(finding.message);
+    const subject = emptiedClaimOf(finding) ?? "a hidden part of the lab";
+    return `${subject} has the finding "${finding.code}"`;
   }
 
   /** Returns the sentence of a remark. Its message can quote any declaration but a model, wherever its span is. */

@@ -1,5 +1,6 @@
 import type { CheckOptions } from "../check/options.js";
 import { isGranted } from "../check/outcome/grant-holds.js";
+import { emptiedClaimOf } from "../engine/finding.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, ClaimResult, Cut } from "../engine/result.js";
 import { groupDigits } from "../report/phrases.js";
@@ -23,7 +24,7 @@ export function baselineOf(result: CheckResult): Baseline {
 }
 
 function emptyClaimsOf({ remarks }: CheckResult): readonly string[] {
-  return [...new Set(remarks.flatMap((finding) => ("claim" in finding ? finding.claim : [])))];
+  return [...new Set(remarks.flatMap((finding) => emptiedClaimOf(finding) ?? []))];
 }
 
 /** Checks a mutant, and compares its verdicts with those of the original. */

@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync, statSync, writeSync } from "node:fs";
 import { Packr } from "msgpackr";
-import { fromReleased } from "../engine/remarks/released-fields.js";
+import { migrateResult } from "../engine/remarks/migration.js";
 import type { CheckResult } from "../engine/result.js";
 import type { Checkpoint, SearchHead, Snapshot } from "../search/packed/checkpoint.js";
 import { replaceCheckpoint } from "./checkpoint-drafts.js";
@@ -27,8 +27,8 @@ import { findInconsistentTrace } from "./saved-run.js";
  */
 
 const MAGIC = Buffer.from("everystep checkpoint\n", "latin1");
-/** Each format has only added optional members to the head, so one reader serves all. */
-const FORMAT = 10;
+/** One reader serves all formats. Format 11 stores results with `remarks`, and the others added optional members. */
+const FORMAT = 11;
 /** The format of release 0.1.0. Its search has no checksum, names or layout. */
 const OLDEST_FORMAT = 5;
 
@@ -186,9 +186,10 @@ function validResult(result: unknown): CheckResult {
   const run: unknown = { result, source: { name: "", text: "" } };
   const { SavedRun: isRun } = loadValidators();
   if (!isRun(run)) throw new DamagedFile(describeError(isRun));
-  const wrong = findInconsistentTrace(run.result);
+  const migrated = migrateResult(run.result);
+  const wrong = findInconsistentTrace(migrated);
   if (wrong !== undefined) throw new DamagedFile(`\`result.${wrong}\` is invalid`);
-  return fromReleased(run.result);
+  return migrated;
 }
 
 function unpackHead(bytes: Uint8Array): unknown {

@@ -1,23 +1,23 @@
-import { toReleasedProof } from "../engine/remarks/released-fields.js";
 import type { Diagnostic, Source } from "../index.js";
-import type { ProofProgress, ReleasedProof } from "../prove/result.js";
+import type { ListedProof, ProofProgress, ProofResult } from "../prove/result.js";
+import { withListedRemarks } from "../report/remarks/remarks.js";
 import { plain } from "../report/style.js";
 import { CHECK_RULES, type Rule, refuseInvalid, SPEC_RULES, SpecError } from "./check-file.js";
 import { compileAnyFile, type SpecOptions } from "./compile-file.js";
 import type { ThreadProofOptions } from "./prove-in-thread.js";
 
-export type ReleasedProgress = ProofProgress<ReleasedProof>;
+export type ListedProgress = ProofProgress<ListedProof>;
 
 export interface ProveFileOptions
   extends Omit<ThreadProofOptions, "onProgress">,
     Pick<SpecOptions, keyof typeof SPEC_RULES> {
-  readonly onProgress?: ((progress: ReleasedProgress) => void) | undefined;
+  readonly onProgress?: ((progress: ListedProgress) => void) | undefined;
   /** Adds to the report the counterexamples to induction that the found lemmas exclude. */
   readonly why?: boolean | undefined;
 }
 
 export interface ProvedFile {
-  readonly result: ReleasedProof;
+  readonly result: ListedProof;
   /** The text that `everystep prove` prints, without colours. */
   readonly report: string;
   readonly source: Source;
@@ -52,8 +52,16 @@ export async function proveFile(path: string, options: ProveFileOptions = {}): P
   if (model === undefined) throw new SpecError(diagnostics, compilation.source);
   const { proveVersions } = await import("./prove-versions.js");
   const { formatProof } = await import("../prove/report/text.js");
-  const onProgress = (now: ProofProgress) => options.onProgress?.({ ...now, result: toReleasedProof(now.result) });
+  const onProgress = (now: ProofProgress) => options.onProgress?.({ ...now, result: toListedProof(now.result) });
   const { result, source } = await proveVersions(compilation, { ...options, onProgress });
   const report = formatProof(result, { style: plain, source, outline: model, why: options.why });
-  return { result: toReleasedProof(result), report, source, warnings: diagnostics };
+  return { result: toListedProof(result), report, source, warnings: diagnostics };
+}
+
+function toListedProof(result: ProofResult): ListedProof {
+  const { smallSearch, ...listed } = withListedRemarks(result);
+  return {
+    ...listed,
+    ...(smallSearch && { smallSearch: { constants: smallSearch.constants, states: smallSearch.states } }),
+  };
 }

@@ -2,8 +2,7 @@ import { createHash } from "node:crypto";
 import { rmSync, statSync } from "node:fs";
 import { isResumable, isUnfinished } from "../check/outcome/unfinished.js";
 import { languageOfFile } from "../engine/language.js";
-import { listRemarks } from "../engine/remark.js";
-import { toReleasedCheck } from "../engine/remarks/released-fields.js";
+import { undecidedCaveatOf } from "../engine/remarks/caveat.js";
 import type { CheckResult } from "../engine/result.js";
 import { sanitize } from "../report/printable-text.js";
 import type { CheckpointWriter, Snapshot } from "../search/packed/checkpoint.js";
@@ -152,8 +151,7 @@ function mayBeSlow({ head, fileHead }: OpenCheckpoint): boolean {
 
 function explainStall(result: CheckResult, from: OpenCheckpoint, position: string | undefined): string {
   if (!isResumable(result) || result.renumberingAttempt?.seconds !== undefined) return "";
-  const call = listRemarks("caveat", result).find(({ code }) => code === "label at a call");
-  const cut = result.cut ?? call?.undecided?.cut;
+  const cut = result.cut ?? undecidedCaveatOf("hidden race", result)?.details?.cut;
   const start = positionOf(from.head);
   if ((cut !== undefined && cut.kind !== "time") || (position ?? start) !== start) return "";
   const cause = result.exact ? "Loading it and any check of liveness" : "Loading it and the next steps";
@@ -210,7 +208,7 @@ export class CheckpointSaver implements CheckpointWriter {
 
   /** Marks later checkpoints as those of an algorithm. Without a result, the translation in its file has held. */
   noteFileChecked(ofFile?: CheckResult): void {
-    const mark = ofFile ? { ofFile: toReleasedCheck(ofFile) } : { asked: { ...this.#head.asked, hasFileHeld: true } };
+    const mark = ofFile ? { ofFile: ofFile } : { asked: { ...this.#head.asked, hasFileHeld: true } };
     this.#head = { ...this.#head, ...mark };
   }
 

@@ -3,7 +3,7 @@ import type { PlusCalChoice } from "../base/pluscal.js";
 import type { Origin, Span } from "../base/source.js";
 import type { StoredFile } from "../base/sources/read-log.js";
 import type { Count } from "../engine/datum.js";
-import type { ReleasedCheck } from "../engine/remarks/released-fields.js";
+import type { StoredCheck } from "../engine/remarks/migration.js";
 import type { SearchHead } from "../search/packed/checkpoint.js";
 import type { SpecInput } from "../tla/core.js";
 
@@ -16,7 +16,7 @@ import type { SpecInput } from "../tla/core.js";
 export interface SavedRun {
   /** The version of everystep that wrote the run. Runs before 0.14.0 have none. */
   readonly version?: string | undefined;
-  readonly result: ReleasedCheck;
+  readonly result: StoredCheck;
   readonly source: { readonly name: string; readonly text: string };
   /** The other texts of the file table, in order. Before format 3, values of `--const` are at the end of `source`. */
   readonly others?: readonly { readonly name: string; readonly text: string; readonly path?: string | undefined }[];

@@ -4,8 +4,8 @@ import { joinCode } from "../base/diagnostic.js";
 import { limits } from "../base/limits.js";
 import { Source, type SourceFile } from "../base/source.js";
 import type { StoredFile } from "../base/sources/read-log.js";
-import type { ReleasedCheck } from "../engine/remarks/released-fields.js";
-import type { Trace } from "../engine/result.js";
+import { migrateResult } from "../engine/remarks/migration.js";
+import type { CheckResult, Trace } from "../engine/result.js";
 import { sanitize } from "../report/printable-text.js";
 import { remarksOnWarnings, type Warning } from "../report/remarks/of-warnings.js";
 import type { SpecInput } from "../tla/core.js";
@@ -22,12 +22,12 @@ import { readVersion } from "./version.js";
  */
 
 const MAGIC = Buffer.from("everystep run\n", "latin1");
-/** One reader serves all formats. Format 2 added the fields of variants, 3 spans in other texts, and 4 TLA+. */
-const FORMAT = 4;
+/** One reader serves all formats. 2 added the fields of variants, 3 spans in other texts, 4 TLA+, and 5 `remarks`. */
+const FORMAT = 5;
 const MAX_BYTES = limits.runSize.value;
 
 export interface Run {
-  readonly result: ReleasedCheck;
+  readonly result: CheckResult;
   readonly source: Source;
   /** A file keeps only those that bear on the verdict. */
   readonly warnings?: readonly Warning[] | undefined;
@@ -84,9 +84,10 @@ export function loadRun(path: string): Run {
   const content = unpack(path, bytes.subarray(MAGIC.length + 1));
   const { SavedRun: isRun } = loadValidators();
   if (!isRun(content)) throw damagedRun(path, describeError(isRun));
-  const wrong = findInconsistentTrace(content.result);
+  const result = migrateResult(content.result);
+  const wrong = findInconsistentTrace(result);
   if (wrong !== undefined) throw damagedRun(path, `\`result.${wrong}\` is invalid`);
-  const { result, source, others = [], files, input, warnings } = content;
+  const { source, others = [], files, input, warnings } = content;
   let start = source.text.length + 1;
   const table = others.map(({ name, text, path: own }): SourceFile => {
     const file = { source: new Source(name, text), start, path: own };
@@ -111,21 +112,14 @@ function unpack(path: string, bytes: Uint8Array): unknown {
 }
 
 /** Finds a trace with a state that lacks values, or a loop that begins nowhere. */
-export function findInconsistentTrace(result: ReleasedCheck): string | undefined {
-  const { claims, faults, constraints, crashCaveats = [], callCaveat, ownRemarks = [] } = result;
-  const ofCalls = [...(callCaveat?.claims ?? []), ...(callCaveat?.faults ?? [])];
+export function findInconsistentTrace(result: CheckResult): string | undefined {
+  const { claims, faults, constraints, remarks } = result;
   const traces: readonly (readonly [string, Trace | undefined])[] = [
     ...claims.map(({ trace }, at) => [`claims[${at}].trace`, trace] as const),
     ...faults.map(({ trace }, at) => [`faults[${at}].trace`, trace] as const),
     ...constraints.map(({ example }, at) => [`constraints[${at}].example`, example] as const),
-    ...ofCalls.map(({ trace }) => ["callCaveat", trace] as const),
-    ...ownRemarks.flatMap(({ evidence }, at) =>
-      [...(evidence?.claims ?? []), ...(evidence?.faults ?? [])].map(
-        ({ trace }) => [`ownRemarks[${at}]`, trace] as const,
-      ),
-    ),
-    ...crashCaveats.flatMap((caveat, at) =>
-      [...caveat.claims, ...caveat.faults].map(({ trace }) => [`crashCaveats[${at}]`, trace] as const),
+    ...remarks.flatMap(({ evidence }, at) =>
+      [...(evidence?.claims ?? []), ...(evidence?.faults ?? [])].map(({ trace }) => [`remarks[${at}]`, trace] as const),
     ),
   ];
   const isWrong = ({ states, variables, loop }: Trace): boolean =>

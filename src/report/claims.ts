@@ -1,6 +1,6 @@
 import { isGranted } from "../check/outcome/grant-holds.js";
 import { WORDINGS } from "../doubts/words.js";
-import type { AnyRemark } from "../engine/remark.js";
+import type { Remark } from "../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import { advice } from "./advice.js";
 import { fillLines, REPORT_WIDTH } from "./fill-lines.js";
@@ -61,7 +61,7 @@ function isLeftAtViolation({ status, reason = "" }: ClaimResult): boolean {
 }
 
 /** Returns the words that follow the outcome of "no deadlock" if busy waits or finished processes hide one. */
-export function formatBusyWait(isDeadlock: boolean, remarks: readonly AnyRemark[]): string {
+export function formatBusyWait(isDeadlock: boolean, remarks: readonly Remark[]): string {
   const has = (wanted: string): boolean => isDeadlock && remarks.some(({ code }) => code === wanted);
   const [but] = [...WORDINGS].flatMap(([code, words]) => (has(code) ? (words.againstDeadlock ?? []) : []));
   return but === undefined ? "" : `, but ${but}`;

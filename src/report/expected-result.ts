@@ -2,7 +2,7 @@ import type { ChosenModel, Expectation } from "../base/claims.js";
 import type { Source } from "../base/source.js";
 import { compareExpectations } from "../check/expectations.js";
 import type { Outline } from "../engine/outline.js";
-import { listRemarks } from "../engine/remark.js";
+import { listRemarks, subjectOf } from "../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import { adviseOnModel } from "./advice/after-check.js";
 import { joinWords } from "./phrases.js";
@@ -72,7 +72,7 @@ export function listExpectedBounds(result: CheckResult, chosen: ChosenModel | un
   if (language === "tla") return constraints.map(({ name }) => name);
   const named = chosen?.expectations.flatMap((each) => (each.kind === "holds" ? each.within : [])) ?? [];
   return listRemarks("finding", result).flatMap((each) =>
-    each.code === "cut off by a constraint" && named.includes(each.name) ? [each.name] : [],
+    each.code === "cut off by a constraint" && named.includes(subjectOf(each)) ? [subjectOf(each)] : [],
   );
 }
 

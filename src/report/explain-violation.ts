@@ -1,3 +1,4 @@
+import { withoutLayout } from "../engine/remarks/phrases.js";
 import type { Explanation, Failing, Trace } from "../engine/result.js";
 import type { Fault, Part } from "../engine/transition-system.js";
 import { fits, REPORT_WIDTH } from "./fill-lines.js";
@@ -85,12 +86,7 @@ function formatClaim(text: string): string[] {
 
 /** Returns source text on one line, without comments and with single spaces. */
 export function formatOneLine(text: string): string {
-  return sanitize(
-    text
-      .replace(/\/\/[^\n]*/g, "")
-      .replace(/\s+/g, " ")
-      .trim(),
-  );
+  return sanitize(withoutLayout(text));
 }
 
 /** Formats a part of the spec within a sentence. */

@@ -1,11 +1,11 @@
 import { listRemarks } from "../engine/remark.js";
+import { listFindings } from "../engine/remarks/caveat.js";
 import type { CheckResult, ClaimResult, InductionResult } from "../engine/result.js";
-import { formatAssumedLines } from "./advice/assumed.js";
 import { formatClaimName, formatNotInductive } from "./claims.js";
 import { formatAfterSteps, groupDigits, joinBlocks, pluralize } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
 import { formatRemarkLine } from "./remarks/format.js";
-import { listAssumptionLines, listHeadlineSentences } from "./remarks/placement.js";
+import { formatAssumedLines, listAssumptionLines, listHeadlineSentences } from "./remarks/placement.js";
 import { remarksOf } from "./remarks/remarks.js";
 import { formatFaultLines } from "./runtime-errors.js";
 import type { Style } from "./style.js";
@@ -22,7 +22,10 @@ export function formatTypeCorrect(count: number | undefined): string {
 /** Formats the report of `everystep induct`: base case, inductive step, conclusion. */
 export function formatInduction(result: CheckResult, claim: ClaimResult, options: SourceDisplay): string {
   const { style } = options;
-  const findings = remarksOf({ claims: result.claims, remarks: listRemarks("finding", result) })
+  const findings = [
+    ...remarksOf({ claims: result.claims, remarks: listRemarks("finding", result) }),
+    ...listFindings({ remarks: listRemarks("caveat", result) }),
+  ]
     .filter(({ claims }) => claim.status !== "fails" && claims.includes(claim.name))
     .map((each) => `  ${formatRemarkLine(each, options.source, style)}`);
   const blocks = [

@@ -1,9 +1,9 @@
 import type { Source } from "../base/source.js";
+import { nameFaults } from "../engine/remarks/phrases.js";
 import type { FaultResult } from "../engine/result.js";
 import { formatProcess } from "./algorithm-state.js";
 import { formatPartLines } from "./explain-violation.js";
 import { formatWhen } from "./loop-fairness.js";
-import { pluralize } from "./phrases.js";
 import { describeAvoided, formatNoReturnLines } from "./point-of-no-return.js";
 import { sanitize } from "./printable-text.js";
 import { formatLocatedLines, marginOf } from "./source-excerpt.js";
@@ -45,11 +45,7 @@ export function formatCauseLines(fault: FaultResult["fault"], { style, source }:
 
 /** Returns names for a verdict: `an assertion in Add(1)`, `2 assertions`, `an error of the spec`. */
 export function listFaults(faults: readonly FaultResult[]): string[] {
-  const assertions = faults.filter(isAssertion);
-  const errors = faults.length - assertions.length;
-  const named = assertions.map((each) => `an assertion in ${formatDuring(each)}`);
-  const names = named.length > 1 ? [pluralize(named.length, "assertion")] : named;
-  return errors === 0 ? names : [...names, errors === 1 ? "an error of the spec" : `${errors} errors of the spec`];
+  return nameFaults(faults, formatDuring);
 }
 
 export function formatFaultTitle(found: FaultResult): string {

@@ -2,13 +2,12 @@ import { type ChosenModel, isRefinement } from "../base/claims.js";
 import type { Source } from "../base/source.js";
 import { hasFinder } from "../check/outcome/trace.js";
 import { wordsOf } from "../doubts/words.js";
-import type { Finding } from "../engine/finding.js";
 import { WIDE_STEP } from "../engine/note.js";
-import { type Caveat, listRemarks, type Remark, withoutRemarks } from "../engine/remark.js";
+import { type HasRemarks, listRemarks, type Remark, subjectOf, withoutRemarks } from "../engine/remark.js";
+import { caveatCodeOf, listFindings, listLeadingCaveats, undecidedCaveatOf } from "../engine/remarks/caveat.js";
 import type { CheckResult, ClaimResult, FaultResult, NamedValue, Trace } from "../engine/result.js";
 import type { RunVerdict } from "../engine/runs/run.js";
 import { type AdviceOptions, adviseOnClaim } from "./advice/after-check.js";
-import { describeUndecided } from "./advice/crashes.js";
 import { adviseOnRun } from "./advice/to-run.js";
 import { advice } from "./advice.js";
 import { formatBlockedLines, formatDeadlockNotes } from "./blocked-steps.js";
@@ -31,7 +30,7 @@ import { hasForm } from "./plain-data.js";
 import { describeAvoidance, formatNoReturnLines } from "./point-of-no-return.js";
 import { sanitize } from "./printable-text.js";
 import { formatRejectionLines } from "./rejected-log.js";
-import { formatRemarkSentence } from "./remarks/format.js";
+import { formatCaveatSentence, formatRemarkSentence } from "./remarks/format.js";
 import type { Warning } from "./remarks/of-warnings.js";
 import { formatRemarkSections } from "./remarks/placement.js";
 import type { RemarkedResult } from "./remarks/remarks.js";
@@ -88,13 +87,17 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     const remarked = withoutRemarks(result, ({ code }) => code === "view exact" && !isViewShown && !mayRestOnView);
     const notes = listShownNotes(result, full).filter(
       // The lines of the verdict name what grows.
-      ({ code, name }) => full || (code === "search slowed" ? name === WIDE_STEP : code !== "variable grows"),
+      ({ code, details }) =>
+        full || (code === "search slowed" ? details?.name === WIDE_STEP : code !== "variable grows"),
     );
     const isFolded = result.language === "tla" && !full && !strict;
-    const isUntaken = ({ code }: Finding): boolean => isFolded && code === "step never taken";
-    const findings = foldRepeats(listRemarks("finding", result), isUntaken, "never taken")
-      .filter((each) => each.code !== "view assumed" || isViewShown || (mayRestOnView && each.message !== undefined))
-      .filter((each) => each.code !== "cut off by a constraint" || (isCutOffShown && !bounds.includes(each.name)));
+    const isUntaken = ({ code, details }: Remark): boolean =>
+      isFolded && code === "step never taken" && details?.isOfAlgorithm === true;
+    const findings = foldRepeats(listFindings(result), isUntaken, "never taken")
+      .filter((each) => each.code !== "view assumed" || isViewShown || (mayRestOnView && !each.details?.isUnexplained))
+      .filter(
+        (each) => each.code !== "cut off by a constraint" || (isCutOffShown && !bounds.includes(subjectOf(each))),
+      );
     const claims =
       isExpected && !full ? result.claims.filter(({ status }) => status !== "not selected") : result.claims;
     const hasTable = !hasOnlyAssumptions(result) && (full || !isOnlyFailure(result));
@@ -110,10 +113,10 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
       ...faults.map((fault) => formatFaultLines(fault, options)),
       [...first, ...toRun.map((line) => style.faint(line))],
       ...others,
-      ...listRemarks("caveat", result).flatMap((caveat) => formatCrashBlocks(caveat, options)),
+      ...formatCrashBlocks(result, options),
       ...formatRemarkBlocks(remarked, options, {
         notes: formatNoteLines(notes, options.source, style, full),
-        findings: formatFindingLines({ ...result, remarks: findings }, options.source, style),
+        findings: formatFindingLines(findings, result, options.source, style),
       }),
       formatSection("Claims", hasTable ? formatClaimLines({ ...result, claims }, options, style) : [], style),
       [
@@ -150,7 +153,7 @@ function mayRestOnBounds({ status, claims, exact }: CheckResult): boolean {
   return status !== "fails" || claims.some(isOpen);
 }
 
-/** Formats the evidence of the worded remarks, the notes and the findings. Each section begins with the given lines. */
+/** Formats the evidence of general remarks, the notes and the findings. Each section begins with the given lines. */
 export function formatRemarkBlocks(
   result: RemarkedResult,
   options: SourceDisplay,
@@ -158,7 +161,7 @@ export function formatRemarkBlocks(
 ): string[][] {
   const own = formatRemarkSections(result, options);
   return [
-    ...listRemarks("worded", result).flatMap((remark) => formatEvidenceBlocks(remark, options)),
+    ...listRemarks("general", result).flatMap((remark) => formatEvidenceBlocks(remark, options)),
     formatSection("Notes", [...notes, ...own.notes], options.style),
     formatSection("Findings", [...findings, ...own.findings], options.style),
   ];
@@ -322,18 +325,23 @@ interface CrashDisplay extends SourceDisplay {
   readonly isRepaired?: boolean;
 }
 
-/** Formats the traces of a caveat, and its repair. */
-export function formatCrashBlocks(caveat: Caveat, options: CrashDisplay): string[][] {
-  const traces = formatCrashTraces(caveat, options);
-  if (caveat.repair === undefined) return traces;
-  return [...traces, [...describeUndecided(caveat), sanitize(caveat.repair.advice)].flatMap(fillAdvice)];
+/** Formats the traces of the caveats on crashes and calls, and their repairs. */
+export function formatCrashBlocks(result: HasRemarks, options: CrashDisplay): string[][] {
+  return listLeadingCaveats(result).flatMap((caveat) => {
+    const traces = formatCrashTraces(caveat, options);
+    if (caveat.repair === undefined) return traces;
+    const undecided = undecidedCaveatOf(caveatCodeOf(caveat), result);
+    const sentences = [...(undecided ? [formatCaveatSentence(undecided)] : []), sanitize(caveat.repair.advice)];
+    return [...traces, sentences.flatMap(fillAdvice)];
+  });
 }
 
 /** Formats the first counterexample of a caveat, or with `full` all of them. */
-export function formatCrashTraces({ code, claims, faults }: Caveat, options: CrashDisplay): string[][] {
+export function formatCrashTraces({ code, evidence }: Remark, options: CrashDisplay): string[][] {
+  const { claims = [], faults = [] } = evidence ?? {};
   const { style, full } = options;
   const shown = (blocks: string[][]): string[][] => (full ? blocks : blocks.slice(0, 1));
-  const rule = wordsOf(code).caveat?.rule?.(options.isRepaired === true);
+  const rule = wordsOf(code).rule?.(options);
   if (rule === undefined) return shown(claims.map((claim) => formatCrashOnlyLines(claim, options)));
   // The usual advice would be about a spec that the user has not written.
   const format = (claim: ClaimResult): string[] => formatClaimBlock(claim, { ...options, outline: undefined });

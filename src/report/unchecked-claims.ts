@@ -1,10 +1,8 @@
-import type { CheckNote } from "../engine/note.js";
-import { listRemarks } from "../engine/remark.js";
+import { listRemarks, type Remark, subjectOf } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
 import { abridgeList, joinWords } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
-import { listUnrepeatedNotes } from "./remarks/remarks.js";
 
 const MAX_NAMES = 8;
 
@@ -15,16 +13,17 @@ function checksClaim(result: CheckResult | SimulationResult): boolean {
 }
 
 /** A brief report omits the guesses that are mostly wrong: further claims beside the chosen ones, and early growth. */
-export function listShownNotes(result: CheckResult | SimulationResult, isFull = false): readonly CheckNote[] {
-  const isUnlikely = ({ code, isEarly }: CheckNote): boolean =>
-    (code === "predicate not checked" && checksClaim(result)) || (code === "variable grows" && isEarly === true);
-  return listUnrepeatedNotes(result).filter((note) => isFull || !isUnlikely(note));
+export function listShownNotes(result: CheckResult | SimulationResult, isFull = false): readonly Remark[] {
+  const isUnlikely = ({ code, details }: Remark): boolean =>
+    (code === "predicate not checked" && checksClaim(result)) ||
+    (code === "variable grows" && details?.isEarly === true);
+  return listRemarks("note", result).filter((note) => isFull || !isUnlikely(note));
 }
 
 /** Returns the claims that no model of a `.steps` spec checks, or the candidates for a TLA+ model without claims. */
 export function listForgotten(result: CheckResult | SimulationResult): string[] {
   return [...listRemarks("finding", result), ...listShownNotes(result)].flatMap((each) =>
-    each.code === "no model checks" || each.code === "predicate not checked" ? each.name : [],
+    each.code === "no model checks" || each.code === "predicate not checked" ? subjectOf(each) : [],
   );
 }
 

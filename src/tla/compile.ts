@@ -4,10 +4,11 @@ import { type Diagnostic, isError } from "../base/diagnostic.js";
 import type { Renewed } from "../base/pluscal.js";
 import type { Source, Span } from "../base/source.js";
 import { locateDiagnostic } from "../base/sources/locate.js";
+import { findingOn } from "../engine/finding.js";
 import type { Language } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
+import { type Remark, subjectOf } from "../engine/remark.js";
 import { gapsOfWarnings } from "../engine/remarks/gap.js";
-import type { Finding } from "../engine/result.js";
 import type { DataHost, SpecData } from "./core.js";
 import { defaultConfig, withOptionHints } from "./default-config.js";
 import { checkAssumptions } from "./engine/conditions.js";
@@ -125,7 +126,7 @@ function compileLoaded(
     const classes = javaClassesOf(machine, options);
     if (assumption !== undefined) {
       const { error, span, isFalse } = assumption;
-      const unused = classes.map(({ name }) => ({ message: `${name} was not used` }));
+      const unused = classes.map((each) => ({ message: `${subjectOf(each)} was not used` }));
       const notes = [...error.notes, ...unused, ...spec.moduleNotes.map(({ message }) => ({ message }))];
       return { ...refuse([{ ...error, notes }]), ...data, assumption: span, isAssumptionFalse: isFalse };
     }
@@ -170,11 +171,9 @@ function refuseMixtures({ spec, evaluator, behaviour, claims }: Machine): void {
 }
 
 function javaClassesOf({ spec: { name, input, source } }: Machine, { findJavaClass }: CompileTlaOptions) {
-  return [{ module: name, name: input.name }, ...input.modules].flatMap(
-    (file): (Finding & { readonly name: string })[] => {
-      const found = findJavaClass?.(file.module);
-      const start = source.others.find((each) => each.source.name === file.name)?.start ?? 0;
-      return found === undefined ? [] : [{ code: "class not used", name: found, span: { start, end: start } }];
-    },
-  );
+  return [{ module: name, name: input.name }, ...input.modules].flatMap((file): Remark[] => {
+    const found = findJavaClass?.(file.module);
+    const start = source.others.find((each) => each.source.name === file.name)?.start ?? 0;
+    return found === undefined ? [] : [findingOn("class not used", { name: found, span: { start, end: start } })];
+  });
 }

@@ -82,8 +82,8 @@ function checkText(text: string, options: CheckOptions = {}): Promise<CheckResul
   return check(modelOf(`spec S\n${text}`, /model (\w+)/.exec(text)?.[1]), options);
 }
 
-function listEnds({ ownRemarks = [] }: CheckResult) {
-  return ownRemarks.filter(({ code }) => code === CODE || code === "end undecided");
+function listEnds(result: CheckResult) {
+  return result.remarks.filter(({ code }) => code === CODE || code === "end undecided");
 }
 
 describe.each(Object.entries(BUGS))("%s", (_, [buggy, [wrong, right]]) => {

@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { applyEdits } from "../../src/engine/crash-caveat.js";
 import { type CheckOptions, check } from "../../src/index.js";
+import { byGroup } from "../support/remarks.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../support/spec.js";
 
@@ -20,8 +21,8 @@ const EARLY = "invariant I: P.a => x > 0";
 const GHOST = "var g: 0..1 = 0  invariant Same: g == x";
 
 async function caveatsOf(text: string, options: CheckOptions = {}) {
-  const { status, ownRemarks = [] } = await check(modelOf(text), options);
-  return { status, caveats: ownRemarks.filter(({ level }) => level === "caveat") };
+  const { status, general } = byGroup(await check(modelOf(text), options));
+  return { status, caveats: general.filter(({ level }) => level === "caveat") };
 }
 
 it.each([

@@ -97,7 +97,7 @@ Arrives == <>(parcel = "door")`;
   const CONFIG = "SPECIFICATION Spec PROPERTIES Leaves Arrives CHECK_DEADLOCK FALSE";
   const run = (body: string) => check(present(compile(body, CONFIG).model), { continue: true });
   const adviceOn = async (body: string) =>
-    listRemarks("finding", await run(body)).flatMap((each) => ("unassigned" in each ? each.message : []));
+    listRemarks("finding", await run(body)).flatMap((each) => (each.details?.unassigned ? each.message : []));
 
   it.each(["WF_vars(Load)", "SF_vars(Load)", "([]<>~ENABLED <<Load>>_vars \\/ []<><<Load>>_vars)"])(
     "gets a subscript, and no `UNCHANGED`: %s",

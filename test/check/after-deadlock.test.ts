@@ -3,7 +3,6 @@ import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
 import type { CheckOptions } from "../../src/check/options.js";
 import type { Outline } from "../../src/engine/outline.js";
-import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { compileTla } from "../../src/languages/tla/index.js";
 import { listAdvice } from "../../src/report/advice/after-check.js";
@@ -13,6 +12,7 @@ import { selectionOf } from "../../src/report/formats/format-result.js";
 import { plain } from "../../src/report/style.js";
 import { formatCheck } from "../../src/report/text.js";
 import { firstTraceOf } from "../../src/report/titled-traces.js";
+import { byGroup } from "../support/remarks.js";
 import { modelOf } from "../support/spec.js";
 
 const flood = (forwards: boolean): string => `spec Flood
@@ -98,7 +98,7 @@ it("keeps the doubts and bounds of a claim that holds after a deadlock", async (
   const claims = "constraint Few: n < 6\ninvariant Empty: n > 9 => isOff";
   const { result } = await run(modelOf(counter(9, claims)));
   expect(result.claims[1]).toMatchObject({ status: "holds within", within: ["Few"] });
-  expect(toReleasedFields(result).findings.map(({ kind }) => kind)).toContain("cut off by a constraint");
+  expect(byGroup(result).findings.map(({ code }) => code)).toContain("cut off by a constraint");
 });
 
 it("decides only the selected claims after a deadlock", async () => {

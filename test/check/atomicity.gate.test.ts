@@ -7,11 +7,11 @@ import { listUnmet } from "../../src/check/expectations.js";
 import type { InternalOptions } from "../../src/check/options.js";
 import { splitVariants } from "../../src/doubts/atomicity/split-variants.js";
 import { applyEdits } from "../../src/engine/crash-caveat.js";
-import { toReleasedCheck } from "../../src/engine/remarks/released-fields.js";
 import { type CheckResult, check, compile } from "../../src/index.js";
 import { needsCheck } from "../../src/prove/findings-stage.js";
 import { Problem } from "../../src/prove/problem.js";
 import { withoutFinerSteps } from "../support/finer-steps.js";
+import { byGroup } from "../support/remarks.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../support/spec.js";
 
@@ -37,7 +37,7 @@ const peterson = (entry: string) =>
     `ask: ${entry}  wait: when not up[1 - i] or turn == i  cs: up[i] := false  goto ask`,
   );
 
-const remarkIn = ({ ownRemarks }: CheckResult) => ownRemarks?.find(({ code }) => code === "depends on atomicity");
+const remarkIn = ({ remarks }: CheckResult) => remarks.find(({ code }) => code === "depends on atomicity");
 
 describe("a claim that depends on an atomic step", () => {
   it.each([
@@ -166,7 +166,7 @@ describe("a claim that depends on an atomic step", () => {
     const model = modelOf(counter(`a: ${step}`, "var m: int = 0  model large with N = 12 {}"));
     const first = await checkClaims(model);
     const cuts: (string | undefined)[] = [];
-    const { ownRemarks, ...result } = toReleasedCheck(
+    const { general, remarks, ...result } = byGroup(
       await checkWithCaveats(
         model,
         limits,
@@ -179,8 +179,11 @@ describe("a claim that depends on an atomic step", () => {
       ),
     );
     expect(cuts).toEqual([kind]);
-    expect(ownRemarks).toMatchObject([{ code }]);
-    expect({ ...result, seconds: 0 }).toEqual({ ...toReleasedCheck(first), seconds: 0 });
+    expect(general).toMatchObject([{ code }]);
+    expect({ ...result, general: [], remarks: remarks.filter((each) => !general.includes(each)), seconds: 0 }).toEqual({
+      ...byGroup(first),
+      seconds: 0,
+    });
   });
 });
 

@@ -3,11 +3,11 @@ import { check } from "../../src/agenda/check.js";
 import { checkWithCaveats } from "../../src/check/caveats.js";
 import { checkClaims } from "../../src/check/check-claims.js";
 import type { CheckOptions } from "../../src/check/options.js";
-import { toReleasedCheck, toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { formatClaimLines } from "../../src/report/claims.js";
 import { plain } from "../../src/report/style.js";
 import { checkOnLocalCluster } from "../support/local-cluster.js";
+import { byGroup } from "../support/remarks.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../support/spec.js";
 
@@ -116,9 +116,9 @@ const RIGHT: readonly (readonly [name: string, text: string])[] = [
 const SEARCHES: readonly CheckOptions[] = [{ engine: "reference", symmetry: false }, { reduce: true }];
 
 async function remarksOn(text: string, options?: CheckOptions) {
-  const { ownRemarks = [], status } = toReleasedCheck(await check(modelOf(`spec S\n${text}`), options));
+  const { general, status } = byGroup(await check(modelOf(`spec S\n${text}`), options));
   expect(status).not.toBe("fails");
-  return ownRemarks.filter(({ code }) => code.startsWith("busy wait"));
+  return general.filter(({ code }) => code.startsWith("busy wait"));
 }
 
 /** The variant of such a spec is compiled. */
@@ -138,17 +138,17 @@ describe("a deadlock of busy waits", () => {
 
   it("has a trace, and qualifies the line of the claim", async () => {
     const result = await check(modelOf(`spec S\n${flags(SPIN)}`));
-    const remark = toReleasedFields(result).ownRemarks?.find(({ code }) => code === "busy wait");
+    const remark = byGroup(result).general.find(({ code }) => code === "busy wait");
     expect(remark?.evidence?.claims[0]?.trace?.states.map(({ step }) => step?.to)).toEqual([undefined, "wait", "wait"]);
     const lines = formatClaimLines(result, { expectedToFail: new Set(), isSelectedByName: false }, plain);
     expect(lines).toEqual(["  ! no deadlock   holds, but a busy wait never ends"]);
   });
 
   it("is found after a search on a cluster", async () => {
-    const { ownRemarks } = toReleasedFields(
+    const { general } = byGroup(
       await checkOnLocalCluster(() => modelOf(`spec S\n${flags(SPIN)}`), {}, { partitions: 2 }),
     );
-    expect(ownRemarks).toMatchObject([{ code: "busy wait" }]);
+    expect(general).toMatchObject([{ code: "busy wait" }]);
   });
 
   it("is decided in a large model if each wait is one step", async () => {
@@ -195,13 +195,13 @@ process P(i in 1..12) {
     const { result, searches } = await laterSearchesOf(relay(TWO_WAYS), { reduce: true });
     expect(result.counts.states).toBeLessThan(200);
     expect(searches).toMatchObject([{ engine: { name: "generated" }, counts: { states: 100_000 } }]);
-    expect(toReleasedFields(result).ownRemarks).toMatchObject([{ code: "busy wait undecided" }]);
+    expect(byGroup(result).general).toMatchObject([{ code: "busy wait undecided" }]);
   });
 
   it("is none if each step has led to a new state", async () => {
     const { result, searches } = await laterSearchesOf(relay("skip"), { reduce: true });
     expect(searches).toEqual([]);
-    expect(toReleasedFields(result).ownRemarks ?? []).toEqual([]);
+    expect(byGroup(result).general).toEqual([]);
   });
 
   it("is none without a wait loop, unless the search has seen a standstill", async () => {

@@ -1,10 +1,11 @@
 import { describe, expect, test } from "vitest";
 import type { CheckOptions, Progress } from "../../src/check/options.js";
-import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
+import { findingOn } from "../../src/engine/finding.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { checkWith } from "../support/check-with.js";
 import { useCountingClock } from "../support/clock.js";
 import { type DrawnModel, engineOf, modelOf } from "../support/engine.js";
+import { byGroup } from "../support/remarks.js";
 
 const check = (drawn: DrawnModel, options: CheckOptions = {}): Promise<CheckResult> =>
   checkWith(engineOf(drawn), modelOf(drawn), options);
@@ -196,8 +197,8 @@ describe("constraints", () => {
     expect(result.status).toBe("holds");
     expect(result.constraints.map(({ name, outside }) => [name, outside])).toEqual([["Small", 1]]);
     expect(result.constraints[0]?.example?.states.map(({ values }) => values)).toEqual([[1], [2], [4]]);
-    expect(toReleasedFields(result).findings).toEqual([
-      { kind: "cut off by a constraint", name: "Small", outside: 1, span: { start: 4, end: 8 } },
+    expect(byGroup(result).findings).toEqual([
+      findingOn("cut off by a constraint", { name: "Small", outside: 1, span: { start: 4, end: 8 } }),
     ]);
   });
 });

@@ -2,12 +2,13 @@ import { describe, expect, it } from "vitest";
 import { check as checkWithListeners } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
 import { checkClaims } from "../../src/check/check-claims.js";
-import { listRemarks } from "../../src/engine/remark.js";
-import { fromReleased, toReleasedCheck } from "../../src/engine/remarks/released-fields.js";
+import { listLeadingCaveats } from "../../src/engine/remarks/caveat.js";
 import { type CheckOptions, type CheckResult, check, compile } from "../../src/index.js";
-import { describeCrashCaveat } from "../../src/report/advice/crashes.js";
 import { offerRepair } from "../../src/report/advice/repairs.js";
 import { applyRepair } from "../../src/report/advice/suggestion.js";
+import { formatCaveatSentence } from "../../src/report/remarks/format.js";
+import { toListedCheck, withListedRemarks } from "../../src/report/remarks/remarks.js";
+import { byGroup } from "../support/remarks.js";
 import { useSmallBatches } from "../support/small-batches.js";
 
 useSmallBatches();
@@ -20,8 +21,7 @@ function modelOf(text: string, abstract = ABSTRACT) {
   return model ?? expect.fail(`${text}\n${diagnostics.map(({ message }) => message).join("\n")}`);
 }
 
-const caveatsOf = ({ crashCaveats }: CheckResult) => listRemarks("caveat", fromReleased({ crashCaveats }));
-const sentencesOf = (result: CheckResult) => caveatsOf(result).map(describeCrashCaveat).join(" ");
+const sentencesOf = (result: CheckResult) => listLeadingCaveats(result).map(formatCaveatSentence).join(" ");
 const remark = async (text: string, options?: CheckOptions) => sentencesOf(await check(modelOf(text), options));
 
 const HEAD = "spec S\nvar acked: bool = false\nvar lost: bool = false\n";
@@ -129,19 +129,23 @@ describe("caveats about crashes", () => {
       const model = modelOf(HEAD + spec);
       const result = await check(model);
       expect([result.status, sentencesOf(result)]).toEqual(["holds", sentence]);
-      const { crashCaveats, ...rest } = result;
-      const ownRemarks = result.ownRemarks?.filter(({ code }) => code === "busy wait");
-      expect(rest).toEqual({ ...toReleasedCheck(await checkClaims(model)), seconds: result.seconds, ownRemarks });
-      expect(JSON.stringify(crashCaveats)).not.toContain("may crash");
+      const { caveats } = byGroup(result);
+      const remarks = result.remarks.filter((each) => !caveats.includes(each) && each.code !== "busy wait");
+      expect(withListedRemarks({ ...result, remarks })).toEqual({
+        ...toListedCheck(await checkClaims(model)),
+        seconds: result.seconds,
+      });
+      expect(JSON.stringify(caveats)).not.toContain("may crash");
       for (const options of [{ engine: "reference" }, { reduce: true }] as const)
         expect(sentencesOf(await check(model, options))).toBe(sentence);
 
-      const caveat = present(caveatsOf(result)[0]);
+      const caveat = present(caveats[0]);
+      const { claims, faults } = present(caveat.evidence);
       const repair = present(offerRepair(caveat, model.source)[0]?.repair);
       const repaired = await check(modelOf(applyRepair(HEAD + spec, repair)), { engine: "reference", continue: true });
       const failed = repaired.claims.filter(({ status }) => status === "fails");
-      expect(failed.map(({ name }) => name)).toEqual(caveat.claims.map(({ name }) => name));
-      expect([repaired.faults.length, sentencesOf(repaired)]).toEqual([caveat.faults.length, ""]);
+      expect(failed.map(({ name }) => name)).toEqual(claims.map(({ name }) => name));
+      expect([repaired.faults.length, sentencesOf(repaired)]).toEqual([faults.length, ""]);
     },
   );
 
@@ -179,7 +183,7 @@ describe("caveats about crashes", () => {
     const controller = new AbortController();
     const options = { signal: controller.signal, onDecided: () => controller.abort() };
     const spec = `${HEAD} var n: int = 0  process Db { a: n := n + 1  on crash { goto a } } invariant C: n >= 0`;
-    const result = toReleasedCheck(await checkWithListeners(modelOf(spec), options));
+    const result = await checkWithListeners(modelOf(spec), options);
     expect([result.status, result.cut]).toEqual(["holds", undefined]);
     expect(sentencesOf(result)).toMatch(/^It is not known .*: that search was interrupted\.$/);
   });

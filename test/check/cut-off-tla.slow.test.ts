@@ -3,6 +3,7 @@ import { check } from "../../src/agenda/check.js";
 import { meter } from "../../src/base/meter.js";
 import { present } from "../../src/base/present.js";
 import type { Outline } from "../../src/engine/outline.js";
+import { subjectOf } from "../../src/engine/remark.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { compileTla } from "../../src/languages/tla/index.js";
 import { listShownNotes } from "../../src/report/unchecked-claims.js";
@@ -20,7 +21,7 @@ function tlaModel(body: string, entries = "", onPrint?: (text: string) => void):
 
 function listGrowing(result: CheckResult): string {
   return listShownNotes(result)
-    .flatMap(({ code, name }) => (code === "variable grows" ? name : []))
+    .flatMap((note) => (note.code === "variable grows" ? subjectOf(note) : []))
     .join(" ");
 }
 

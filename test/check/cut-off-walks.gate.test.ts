@@ -2,13 +2,13 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
 import type { InternalOptions, Progress } from "../../src/check/options.js";
-import { toReleasedCheck, toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import { formatReport } from "../../src/index.js";
 import { plain } from "../../src/report/style.js";
 import { formatVerdictLines } from "../../src/report/verdict.js";
 import type { Snapshot } from "../../src/search/packed/checkpoint.js";
 import { restored, type Saved } from "../support/checkpoints.js";
 import { checkThenWalk } from "../support/random-runs.js";
+import { byGroup } from "../support/remarks.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../support/spec.js";
 
@@ -41,11 +41,9 @@ describe("walks after a cut-off", () => {
   it("drop the remark on a broadcast if they find a failure", async () => {
     const model = specWith(`channel c: 1..2 of bool  invariant Small: n < 30
       process P { a: for j in 1..2 { send true to c[j] }  on crash { goto done } }`);
-    expect(toReleasedFields(await check(model, LIMIT)).ownRemarks).toMatchObject([
-      { code: "no crash within broadcast" },
-    ]);
-    const { status, ownRemarks } = toReleasedCheck(await checkThenWalk(model, LIMIT));
-    expect([status, ownRemarks]).toEqual(["fails", undefined]);
+    expect(byGroup(await check(model, LIMIT)).general).toMatchObject([{ code: "no crash within broadcast" }]);
+    const { status, general } = byGroup(await checkThenWalk(model, LIMIT));
+    expect([status, general]).toEqual(["fails", undefined]);
   });
 
   it.each([
@@ -114,7 +112,7 @@ describe("walks after a cut-off", () => {
       var n: 0..30 = 0
       action Tell(p in 1..4, a in 1..4) { when ${guard}  n := (n + 1) mod 31  send Hello(a, 1) to inbox[p] }
       done when true`);
-    const { notes = [] } = toReleasedFields(await checkThenWalk(model, LIMIT));
+    const { notes } = byGroup(await checkThenWalk(model, LIMIT));
     expect(notes.map(({ message }) => message)).toEqual(messages);
   });
 
@@ -136,9 +134,9 @@ describe("walks after a cut-off", () => {
     const text = `${DEEP.source.text}\n/// The story.\nmodel deep { fails Small in 30 steps }`;
     const model = modelOf(text, "deep");
     const result = await checkThenWalk(model, LIMIT);
-    expect(formatReport(toReleasedCheck(result), { model })).not.toContain("The story.");
+    expect(formatReport(result, { model })).not.toContain("The story.");
     const claims = result.claims.map(({ finder, ...claim }) => claim);
-    expect(formatReport(toReleasedCheck({ ...result, claims, walks: undefined }), { model })).toContain("The story.");
+    expect(formatReport({ ...result, claims, walks: undefined }, { model })).toContain("The story.");
   });
 
   it("stop at an interrupt, with the result of the search", async () => {

@@ -6,7 +6,7 @@ import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
 import { simulate } from "../../src/check/simulation/simulate.js";
 import type { Outline } from "../../src/engine/outline.js";
-import { toReleasedCheck, toReleasedFields } from "../../src/engine/remarks/released-fields.js";
+import { subjectOf } from "../../src/engine/remark.js";
 import { compileTla } from "../../src/languages/tla/index.js";
 import { compileAnyFile } from "../../src/node/compile-file.js";
 import { formatSimulation } from "../../src/report/simulation.js";
@@ -15,14 +15,15 @@ import { formatCheck } from "../../src/report/text.js";
 import { rewriteModule } from "../../src/tla/pluscal/rewrite.js";
 import { moduleOf } from "../support/branch-notes.js";
 import { checkThenWalk } from "../support/random-runs.js";
+import { byGroup } from "../support/remarks.js";
 import { modelOf } from "../support/spec.js";
 
 /** Returns the names in the findings, then those in the notes in parentheses. */
 async function reported(model: Outline): Promise<string> {
-  const { findings, notes = [], status } = toReleasedCheck(await check(model, { engine: "reference" }));
+  const { findings, notes, status } = byGroup(await check(model, { engine: "reference" }));
   expect(status).toBe("holds");
-  const names = findings.map((each) => ("name" in each ? each.name : each.claim));
-  return [...names, ...notes.map(({ name }) => `(${name})`)].join(" ");
+  const names = findings.map(subjectOf);
+  return [...names, ...notes.map((note) => `(${subjectOf(note)})`)].join(" ");
 }
 
 /** The tables write `&` for `/\`, and `in` for `\in`. */
@@ -133,14 +134,14 @@ describe("an action of TLA+", () => {
 
   it.each([
     ["Bug", []],
-    ["x = 5", [{ name: "Repair" }]],
+    ["x = 5", [{ details: { name: "Repair" } }]],
   ])("with the guard %s, in a model that fails without it", async (guard, findings) => {
     const steps = `Repair == ${guard} & x' = 1  Next == Repair \\/ UNCHANGED x`;
     const model = moduleOf(
       tla(`${DECLARED} VARIABLE x Init == x = 0 ${steps} P == <>(x = 1)`),
       `${CONSTANTS} PROPERTY P`,
     );
-    expect(toReleasedCheck(await check(model))).toMatchObject({ status: "fails", findings });
+    expect(byGroup(await check(model))).toMatchObject({ status: "fails", findings });
   });
 
   it.each([
@@ -217,7 +218,7 @@ it("the verdict names an accepted view, which stays a finding", async () => {
   const text = "VARIABLE x Init == x = 0 Next == x' = x + 1 V == x % 2 Safe == x >= 0";
   const config = "VIEW V INVARIANT Safe\n\\* @everystep holds Safe within V";
   const result = await check(moduleOf(text, config), { maxStates: 100 });
-  expect(toReleasedFields(result).findings).toMatchObject([{ kind: "view assumed" }]);
+  expect(byGroup(result).findings).toMatchObject([{ code: "view assumed" }]);
   expect(formatCheck(result, REPORT)).toContain(
     "Holds within V: every reachable state was visited, up to the `VIEW` V.",
   );

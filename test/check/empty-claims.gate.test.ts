@@ -1,17 +1,19 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
+import { emptiedClaimOf } from "../../src/engine/finding.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { type CheckOptions, check, simulate } from "../../src/index.js";
 import { compileTla } from "../../src/languages/tla/index.js";
+import { byGroup } from "../support/remarks.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../support/spec.js";
 
 useSmallBatches();
 
 async function messagesOf(code: string, model: Outline, options: CheckOptions = {}): Promise<string[]> {
-  const { status, ownRemarks = [] } = await check(model, options);
+  const { status, general } = byGroup(await check(model, options));
   expect(status).not.toBe("fails");
-  return ownRemarks.filter((each) => each.code === code).map(({ message }) => message);
+  return general.filter((each) => each.code === code).map(({ message }) => message);
 }
 
 const containing = (text: string | undefined) => (text === undefined ? [] : [expect.stringContaining(text)]);
@@ -43,8 +45,8 @@ describe("a property that tests only the initial state", () => {
 
   it("is reported by a simulation that selects it", async () => {
     const model = clock("property C: x < 2\nproperty D: x < 1\nproperty E: always x < 3");
-    const { ownRemarks = [] } = await simulate(model, { claims: ["C", "E"], runs: 2, steps: 5 });
-    expect(ownRemarks.filter(({ code }) => code === CODE).map(({ claims }) => claims)).toEqual([["C"]]);
+    const { general } = byGroup(await simulate(model, { claims: ["C", "E"], runs: 2, steps: 5 }));
+    expect(general.filter(({ code }) => code === CODE).map(({ claims }) => claims)).toEqual([["C"]]);
   });
 
   it.each(["invariant C: x < 2", "step invariant C: x' >= x", "property C: always (x == 1 => always x == 1)"])(
@@ -134,16 +136,16 @@ describe("a premise or a set that the search of a claim never meets", () => {
     ["last != none => forall k in last.ids: k == 1", JOBS, EMPTY],
   ])("%s", async (claim, spec, kind) => {
     for (const engine of ["reference", "generated"] as const) {
-      const { status, findings } = await check(modelOf(`spec S\n${spec} ${claim}`), { engine });
+      const { status, findings } = byGroup(await check(modelOf(`spec S\n${spec} ${claim}`), { engine }));
       expect(status).toBe("holds");
-      expect(findings.flatMap((each) => ("claim" in each ? each.kind : []))).toEqual(kind ? [kind] : []);
+      expect(findings.flatMap((each) => (emptiedClaimOf(each) ? each.code : []))).toEqual(kind ? [kind] : []);
     }
   });
 
   it("is not met by a state outside the constraints", async () => {
     const claim = "term == 3 and vote != none and term' == term => vote' == vote";
     const cut = await check(modelOf(`spec S\n${TERMS} ${claim}\nconstraint Early: term < 3`));
-    expect(cut.findings.map(({ kind }) => kind)).toContain(NEVER);
+    expect(byGroup(cut).findings.map(({ code }) => code)).toContain(NEVER);
   });
 });
 

@@ -2,6 +2,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { type CheckResult, check } from "../../src/index.js";
 import { FunctionContext } from "../../src/typed/compiler/context/function-context.js";
 import { interpretedWork } from "../../src/typed/interpreter/semantics/work.js";
+import { byGroup } from "../support/remarks.js";
 import { modelOf } from "../support/spec.js";
 
 /* What depends on no variable is evaluated once. The tests count the rounds of a fold over `limit` numbers. */
@@ -104,7 +105,7 @@ describe.each(["reference", "generated"] as const)("%s", (engine) => {
       9,
       "def none_of = forall k in {x in K: x > 5}: k > 7\ninvariant I: none_of\ninvariant J: none_of or n > 5",
     );
-    const { findings } = await searched(text, engine);
-    expect(findings.map(({ kind }) => kind)).toContain("always over an empty set");
+    const { findings } = byGroup(await searched(text, engine));
+    expect(findings.map(({ code }) => code)).toContain("always over an empty set");
   });
 });

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import type { CheckOptions } from "../../src/check/options.js";
-import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import { checkWith } from "../support/check-with.js";
 import { type DrawnModel, engineOf, modelOf } from "../support/engine.js";
+import { byGroup, nameFinding } from "../support/remarks.js";
 
 async function findings(drawn: DrawnModel, options: CheckOptions = {}) {
-  const { findings } = toReleasedFields(await checkWith(engineOf(drawn), modelOf(drawn), options));
-  return findings.map(({ kind, ...about }) => [kind, "name" in about ? about.name : `${about.claim}: ${about.text}`]);
+  const { findings } = byGroup(await checkWith(engineOf(drawn), modelOf(drawn), options));
+  return findings.map((each) => nameFinding(each, modelOf(drawn).source.text));
 }
 
 /** T0 moves, T1 is never enabled, T2 stays, T3 is a label that is never reached, T4 one where a branch always ends early. */

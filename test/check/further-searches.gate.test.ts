@@ -5,9 +5,9 @@ import { checkClaims } from "../../src/check/check-claims.js";
 import type { Check, InternalOptions } from "../../src/check/options.js";
 import { withoutNeedlessLabels } from "../../src/doubts/shared/needed-labels.js";
 import { findUndoneChanges } from "../../src/doubts/unseen-changes/undone-changes.js";
-import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { Model } from "../../src/steps/model.js";
 import { compileSpec } from "../support/models.js";
+import { byGroup } from "../support/remarks.js";
 import { modelOf } from "../support/spec.js";
 
 /* Counts the work of the searches that follow the first one. */
@@ -26,8 +26,7 @@ async function checkAndCount(model: Model, onVariant = () => {}) {
   const result = await checkWithCaveats(model, {}, (options) => checkClaims(model, options), checkVariant);
   return {
     named: (start: string) => searches.filter(({ name }) => name.startsWith(start)),
-    messages: (code: string) =>
-      (toReleasedFields(result).ownRemarks ?? []).flatMap((each) => (each.code === code ? each.message : [])),
+    messages: (code: string) => byGroup(result).general.flatMap((each) => (each.code === code ? each.message : [])),
   };
 }
 

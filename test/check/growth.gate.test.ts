@@ -1,8 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import type { Outline } from "../../src/engine/outline.js";
+import { subjectOf } from "../../src/engine/remark.js";
 import { check } from "../../src/index.js";
 import { compileTla } from "../../src/languages/tla/index.js";
+import { byGroup } from "../support/remarks.js";
 import { modelOf } from "../support/spec.js";
 
 function tlaModel(body: string, config = ""): Outline {
@@ -14,10 +16,10 @@ function tlaModel(body: string, config = ""): Outline {
 
 describe("a search that is cut off names what grows", () => {
   async function growing(model: Outline, maxStates = 3000): Promise<string> {
-    const { cut, notes = [] } = await check(model, { maxStates });
-    expect((await check(model, { engine: "reference", maxStates })).notes ?? []).toEqual(notes);
+    const { cut, notes } = byGroup(await check(model, { maxStates }));
+    expect(byGroup(await check(model, { engine: "reference", maxStates })).notes).toEqual(notes);
     expect(cut).toBeDefined();
-    return notes.flatMap(({ kind, name }) => (kind === "variable grows" ? name : [])).join(" ");
+    return notes.flatMap((note) => (note.code === "variable grows" ? subjectOf(note) : [])).join(" ");
   }
 
   it.each([

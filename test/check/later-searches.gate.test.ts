@@ -5,7 +5,6 @@ import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
 import type { InternalOptions } from "../../src/check/options.js";
 import { TemporalClaims } from "../../src/check/temporal/claims.js";
-import { type ReleasedCheck, toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { checkFile } from "../../src/node/check-file.js";
 import { strictStatusOf } from "../../src/report/remarks/levels.js";
@@ -16,6 +15,7 @@ import type { Snapshot } from "../../src/search/packed/checkpoint.js";
 import { restored, type Saved } from "../support/checkpoints.js";
 import { useCountingClock } from "../support/clock.js";
 import { temporaryFolder } from "../support/files.js";
+import { byGroup } from "../support/remarks.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../support/spec.js";
 
@@ -83,10 +83,7 @@ describe("a later search that does not finish", () => {
 
   it("is only a caveat if it is about crashes", async () => {
     const result = await check(modelOf(store("")), interruptingLater());
-    expect([toReleasedFields(result).crashCaveats?.[0]?.undecided?.cut?.kind, strictOf(result)]).toEqual([
-      "interrupted",
-      "holds",
-    ]);
+    expect([byGroup(result).caveats[0]?.details?.cut?.kind, strictOf(result)]).toEqual(["interrupted", "holds"]);
   });
 });
 
@@ -134,11 +131,15 @@ describe("a check in slices", () => {
     writeFileSync(path, text);
     const { result: whole } = await checkFile(path, { workers: 1 });
     useCountingClock(10);
-    const slices: ReleasedCheck[] = [];
+    const slices: CheckResult[] = [];
     do slices.push((await checkFile(path, { workers: 1, checkpoint, seconds: 1.5, onNotice() {} })).result);
     while (existsSync(checkpoint) && slices.length < 50);
     expect({ ...slices.pop(), seconds: 0 }).toEqual({ ...whole, seconds: 0 });
-    expect(slices.some(({ ownRemarks, crashCaveats }) => ownRemarks ?? crashCaveats?.[0]?.undecided)).toBe(true);
+    expect(
+      slices
+        .map(byGroup)
+        .some(({ general, caveats }) => general.length > 0 || caveats.some(({ details }) => details?.caveat)),
+    ).toBe(true);
     const states = slices.map(({ counts }) => counts.states);
     expect(states).toEqual(states.toSorted((one, other) => one - other));
   });

@@ -1,17 +1,17 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
-import { toReleasedCheck } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { compileTla } from "../../src/languages/tla/index.js";
 import { formatClaimLines } from "../../src/report/claims.js";
 import { plain } from "../../src/report/style.js";
+import { byGroup } from "../support/remarks.js";
 import { modelOf } from "../support/spec.js";
 
 function remarksIn(result: CheckResult) {
-  const { status, ownRemarks = [] } = toReleasedCheck(result);
+  const { status, general } = byGroup(result);
   expect(status).toBe("holds");
-  return ownRemarks.filter(({ code }) => /busy wait|loop may hang/.test(code));
+  return general.filter(({ code }) => /busy wait|loop may hang/.test(code));
 }
 
 const codesIn = (result: CheckResult): string[] => remarksIn(result).map(({ code }) => code);

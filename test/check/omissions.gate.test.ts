@@ -3,11 +3,12 @@ import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
 import { listOmissions } from "../../src/check/ask-doubts.js";
 import { simulate } from "../../src/check/simulation/simulate.js";
-import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
+import { subjectOf } from "../../src/engine/remark.js";
 import { compileTla } from "../../src/languages/tla/index.js";
 import { formatVerdict } from "../../src/report/simulation.js";
 import { plain } from "../../src/report/style.js";
 import { formatHeadline } from "../../src/report/verdict.js";
+import { byGroup } from "../support/remarks.js";
 import { modelOf } from "../support/spec.js";
 
 const BASE = String.raw`EXTENDS Naturals
@@ -31,9 +32,7 @@ function tlaModel(root: string, config: string, base = BASE) {
 
 function omitted(root: string, config = "", base = BASE): string {
   const model = tlaModel(root, `INIT Init NEXT Next ${config}`, base);
-  return listOmissions(model)
-    .map(({ name }) => name)
-    .join(" ");
+  return listOmissions(model).map(subjectOf).join(" ");
 }
 
 describe("the definitions that a configuration leaves out", () => {
@@ -101,9 +100,9 @@ describe("a headline", () => {
   it("names a predicate of TLA+, which is no finding", async () => {
     const result = await check(tlaModel("EXTENDS Base A == x < 1", "SPECIFICATION Spec"));
     expect(formatHeadline(result, plain)).toBe(`${HOLDS} No invariant or property was checked. Not checked: A.`);
-    expect(toReleasedFields(result)).toMatchObject({
+    expect(byGroup(result)).toMatchObject({
       findings: [],
-      notes: [{ kind: "predicate not checked", entry: "INVARIANT A" }],
+      notes: [{ code: "predicate not checked", details: { entry: "INVARIANT A" } }],
     });
   });
 

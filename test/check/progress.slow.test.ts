@@ -3,9 +3,9 @@ import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
 import type { InternalOptions } from "../../src/check/options.js";
 import type { Outline } from "../../src/engine/outline.js";
-import { toReleasedCheck, toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import { compile, formatReport, type Progress } from "../../src/index.js";
 import { useCountingClock } from "../support/clock.js";
+import { byGroup } from "../support/remarks.js";
 
 const modelOf = (text: string): Outline => present(compile(text).model);
 
@@ -62,12 +62,12 @@ action Reset { x := 0 }`);
     const model = late(1000);
     const result = await check(model, { engine });
     expect(result).toMatchObject({ status: "holds", counts: { states: 21, steps: 1_000_042 } });
-    expect(formatReport(toReleasedCheck(result))).toContain("Wide has 1,000,000 branches in one state");
-    expect(toReleasedFields(result).notes?.map(({ span }) => model.source.lineOf(span.start))).toEqual([4]);
+    expect(formatReport(result)).toContain("Wide has 1,000,000 branches in one state");
+    expect(byGroup(result).notes.map(({ span }) => model.source.lineOf(span.start))).toEqual([4]);
   });
 
   test("has at least a million branches", async () => {
-    expect(toReleasedFields(await check(late(999))).notes).toBeUndefined();
+    expect(byGroup(await check(late(999))).notes).toEqual([]);
   });
 
   test("is named while it runs, and can be interrupted", async () => {
@@ -78,6 +78,6 @@ action Reset { x := 0 }`);
     const result = await check(late(100_000), { ...options, onProgress });
     expect(onProgress.mock.lastCall?.[0].activity).toMatch(/^taking the branches of Wide, [\d,]+ so far$/);
     expect(result).toMatchObject({ status: "incomplete", counts: { states: 21 } });
-    expect(formatReport(toReleasedCheck(result))).toContain("Wide has at least");
+    expect(formatReport(result)).toContain("Wide has at least");
   });
 });

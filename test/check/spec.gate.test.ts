@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { type CheckOptions, type CheckResult, check, simulate } from "../../src/index.js";
+import { byGroup, nameFinding } from "../support/remarks.js";
 import { modelOf } from "../support/spec.js";
 
 const spec = (...lines: string[]) => modelOf(`spec S\n${lines.join("\n")}`);
@@ -8,7 +9,7 @@ const checked = (lines: readonly string[], options: CheckOptions = {}): Promise<
   check(spec(...lines), options);
 
 test("everything that a pass does not say by itself is found", async () => {
-  const { findings, status } = await checked([
+  const lines = [
     "const Unused = 4",
     "var x: 0..5 = 0",
     "var s: set of 1..3 = {}",
@@ -25,11 +26,10 @@ test("everything that a pass does not say by itself is found", async () => {
     "invariant I2: forall y in s: y > 0",
     "invariant I3: sub(x)",
     "invariant I4: x > 0 => forall i in 1..2: P(i) at lost => x == 7",
-  ]);
+  ];
+  const { findings, status } = byGroup(await checked(lines));
   expect(status).toBe("holds");
-  expect(
-    findings.map((finding) => [finding.kind, "claim" in finding ? `${finding.claim}: ${finding.text}` : finding.name]),
-  ).toEqual([
+  expect(findings.map((each) => nameFinding(each, spec(...lines).source.text))).toEqual([
     ["label never reached", "P.lost"],
     ["step changes nothing", "Idle"],
     ["step never taken", "No"],

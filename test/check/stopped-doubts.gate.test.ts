@@ -7,7 +7,6 @@ import type { InternalOptions } from "../../src/check/options.js";
 import { isUnfinished } from "../../src/check/outcome/unfinished.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { REMARKS } from "../../src/engine/remark.js";
-import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { compileTla } from "../../src/languages/tla/index.js";
 import { strictStatusOf } from "../../src/report/remarks/levels.js";
@@ -16,6 +15,7 @@ import type { Snapshot } from "../../src/search/packed/checkpoint.js";
 import { restored, type Saved } from "../support/checkpoints.js";
 import { useCountingClock } from "../support/clock.js";
 import { checkOnLocalCluster } from "../support/local-cluster.js";
+import { byGroup } from "../support/remarks.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../support/spec.js";
 
@@ -146,6 +146,6 @@ describe("a standstill in a large model", () => {
       process P { a: either { unused := 7  goto w } or { skip }
         b: pick k in 8..110000 { unused := k }
         w: while unused == 0 or ${isStuck} { skip } }`);
-    expect((toReleasedFields(await check(model)).ownRemarks ?? []).map(({ code }) => code)).toEqual(codes);
+    expect(byGroup(await check(model)).general.map(({ code }) => code)).toEqual(codes);
   });
 });

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import { withoutTakenElsewhere } from "../../src/check/further/taken-elsewhere.js";
-import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
+import { byGroup } from "../support/remarks.js";
 import { modelOf } from "../support/spec.js";
 
 const modelWith = (max: number) =>
@@ -17,8 +17,10 @@ it.each([
   [[1, 2], []],
 ])("beside models with the bounds %j, the untaken steps are %j", async (bounds, names) => {
   const others = bounds.map((max) => () => modelWith(max));
-  const { findings } = toReleasedFields(
+  const { findings } = byGroup(
     await withoutTakenElsewhere(await check(modelWith(0)), [() => undefined, ...others], {}),
   );
-  expect(findings.filter(({ kind }) => kind === "step never taken")).toMatchObject(names.map((name) => ({ name })));
+  expect(findings.filter(({ code }) => code === "step never taken")).toMatchObject(
+    names.map((name) => ({ details: { name } })),
+  );
 });

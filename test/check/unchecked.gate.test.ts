@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { type Remark, subjectOf } from "../../src/engine/remark.js";
 import { type CheckOptions, check, compile } from "../../src/index.js";
 import { run } from "../support/meaning.js";
+import { byGroup } from "../support/remarks.js";
 import { useSmallBatches } from "../support/small-batches.js";
 
 /* What a pass would hide: sums that leave out equal numbers, and claims that nothing checks. */
@@ -24,10 +26,13 @@ def added(all: set of 0..3): int = sum(all)
 def positive(all: set of 0..3): set of 0..3 = {v in all: v > 0}
 `;
 
+const proposalIn = ({ code, message }: Remark): string[] =>
+  code === "equal values add once" ? [/to add each: `(.*)`$/.exec(message)?.[1] ?? ""] : [];
+
 /** What the findings on equal numbers propose for a sum, each with the value that it has. */
 async function instead(sum: string): Promise<readonly string[]> {
-  const { findings } = await run(`${state}invariant I: ${sum} >= 0`);
-  return findings.flatMap((each) => (each.kind === "equal values add once" ? [each.instead] : []));
+  const { findings } = byGroup(await run(`${state}invariant I: ${sum} >= 0`));
+  return findings.flatMap(proposalIn);
 }
 
 describe("sums over sets of values", () => {
@@ -64,9 +69,9 @@ describe("sums over sets of values", () => {
     expect(more).toEqual([]);
     expect(proposed).toBeDefined();
     if (value === undefined) return;
-    const { claims, findings } = await run(`${state}invariant I: ${proposed} == ${value}`);
+    const { claims, findings } = byGroup(await run(`${state}invariant I: ${proposed} == ${value}`));
     expect(claims.find(({ name }) => name === "I")?.status).toBe("holds");
-    expect(findings.filter(({ kind }) => kind === "equal values add once")).toEqual([]);
+    expect(findings.filter(({ code }) => code === "equal values add once")).toEqual([]);
   });
 
   it.each([
@@ -116,18 +121,20 @@ describe("sums over sets of values", () => {
       "spec T type S = 1..2 type Y = symmetric 2 var v: Y -> 0..2 = [y in Y: 1] var k: S -> 0..2 = [s in S: 1]";
     const declared = `${spec} var total: 0..9 = 0 action A { total := 1 }`;
     for (const sum of ["sum(range(v))", "sum({v[y] for y in Y})", "sum(range(k))"]) {
-      const { findings } = await run(`${declared} invariant I: ${sum} >= 0`);
-      const [proposed] = findings.flatMap((each) => (each.kind === "equal values add once" ? [each.instead] : []));
+      const { findings } = byGroup(await run(`${declared} invariant I: ${sum} >= 0`));
+      const [proposed] = findings.flatMap(proposalIn);
       const { claims } = await run(`${declared} invariant I: ${proposed} == 2`);
       expect(claims.find(({ name }) => name === "I")?.status).toBe("holds");
     }
   });
 
   it("also in a `for` that adds up", async () => {
-    const { findings } = await run(
-      `${state}action A { grown := 0  for v in range(n) { grown := grown + v } } invariant I: grown <= 9`,
+    const { findings } = byGroup(
+      await run(`${state}action A { grown := 0  for v in range(n) { grown := grown + v } } invariant I: grown <= 9`),
     );
-    expect(findings).toContainEqual(expect.objectContaining({ kind: "equal values add once", name: "range(n)" }));
+    expect(findings).toContainEqual(
+      expect.objectContaining({ code: "equal values add once", details: { name: "range(n)" } }),
+    );
   });
 });
 
@@ -145,8 +152,8 @@ ${models}`;
   ) {
     const { model } = compile(text(models), name === undefined ? {} : { model: name });
     if (model === undefined) throw new Error("the spec has errors");
-    const { findings } = await check(model, options);
-    return findings.flatMap((each) => (each.kind.includes("check") && "name" in each ? [[each.kind, each.name]] : []));
+    const { findings } = byGroup(await check(model, options));
+    return findings.flatMap((each) => (each.code.includes("check") ? [[each.code, subjectOf(each)]] : []));
   }
 
   it("are findings", async () => {

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { check } from "../../src/index.js";
 import { moduleOf, notesOf } from "../support/branch-notes.js";
+import { byGroup } from "../support/remarks.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../support/spec.js";
 
@@ -84,7 +85,7 @@ describe(".steps", () => {
     ["is cut short", "action A { if x == 2 { x := 0 } }", { maxDepth: 1 }],
     ["finds an error", "action A { if x == 2 { assert x == 0 } }", { continue: true }],
   ])("a search that %s has no note", async (_, text, options) => {
-    expect((await check(specOf(text)(), options)).notes).toBeUndefined();
+    expect(byGroup(await check(specOf(text)(), options)).notes).toEqual([]);
   });
 });
 
@@ -168,7 +169,7 @@ Init == x = 0  Go == x' = (x + 1) % 3  Next == Go \/ A  Spec == Init /\ [][Next]
 
   test("a constant in a dead branch causes no finding", async () => {
     const model = withAction(raw`A == x' = 0 \/ (x = 7 /\ [<<1>> EXCEPT ![2] = 0] = <<1>> /\ x' = 9)`)();
-    expect(await check(model)).toMatchObject({ findings: [], notes: [{ name: "A" }] });
+    expect((await check(model)).remarks).toMatchObject([{ level: "note", details: { name: "A" } }]);
   });
 });
 

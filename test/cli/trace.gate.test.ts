@@ -4,7 +4,7 @@ import { gzipSync } from "node:zlib";
 import { Packr } from "msgpackr";
 import { describe, expect, it } from "vitest";
 import { Source } from "../../src/base/source.js";
-import { toReleasedCheck } from "../../src/engine/remarks/released-fields.js";
+import { findingOn } from "../../src/engine/finding.js";
 import { loadRun, saveRun } from "../../src/node/saved-run.js";
 import { everystep } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
@@ -23,10 +23,10 @@ const everything = result({
     { fault: { message: "m", kind: "range", span, parts: [] }, during: "A", step: step("A", []), trace: mutexTrace },
   ],
   remarks: [
-    { code: "step never taken", name: "A", span },
-    { code: "always over an empty set", claim: "I", text: "t", span },
-    { code: "no claim depends on", what: "constant", name: "N", span },
-    { code: "cut off by a constraint", name: "C", outside: 3, span },
+    findingOn("step never taken", { name: "A", span }),
+    findingOn("always over an empty set", { name: "I", text: "t", span }),
+    findingOn("no claim depends on", { what: "constant", name: "N", span }),
+    findingOn("cut off by a constraint", { name: "C", outside: 3, span }),
   ],
   constraints: [{ name: "C", outside: 3, example: mutexTrace }],
   engine: { name: "generated", refused: undefined },
@@ -34,7 +34,7 @@ const everything = result({
   symmetry: { types: ["RM"], permutations: 6, unreduced: undefined },
 });
 
-const generals = toReleasedCheck(generalsResult);
+const generals = generalsResult;
 
 function saved(): string {
   const path = join(temporaryFolder(), "a.run");
@@ -53,9 +53,9 @@ function packed(content: unknown): string {
 describe("a saved run", () => {
   it("is the same when it is loaded", () => {
     const path = join(temporaryFolder(), "a.run");
-    saveRun(path, { result: toReleasedCheck(everything), source });
+    saveRun(path, { result: everything, source });
     const loaded = loadRun(path);
-    expect(loaded.result).toEqual(toReleasedCheck(everything));
+    expect(loaded.result).toEqual(everything);
     expect([loaded.source.name, loaded.source.text]).toEqual([source.name, source.text]);
   });
 
@@ -77,7 +77,7 @@ describe("a saved run", () => {
 
   it("may have no behaviour to show", () => {
     const path = join(temporaryFolder(), "a.run");
-    saveRun(path, { result: toReleasedCheck(result()), source });
+    saveRun(path, { result: result(), source });
     expect(everystep(["trace", path]).status).toBe(0);
     const { status, stderr } = everystep(["trace", path, "-f", "itf"]);
     expect([status, stderr.split("\n")[0]]).toEqual([2, `error E0723: the run \`${path}\` has no trace to show`]);
@@ -104,7 +104,7 @@ describe("a saved run", () => {
     const bytes = readFileSync(path);
     bytes[14] = 9;
     writeFileSync(path, bytes);
-    expect(() => loadRun(path)).toThrow("has format 9, but this everystep reads only formats up to 4");
+    expect(() => loadRun(path)).toThrow("has format 9, but this everystep reads only formats up to 5");
   });
 
   it("is shown when a later release has added members", () => {

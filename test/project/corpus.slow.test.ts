@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { present } from "../../src/base/present.js";
 import { listUnmet, unreducedOptions } from "../../src/check/expectations.js";
-import { fromReleased } from "../../src/engine/remarks/released-fields.js";
 import { type CheckOptions, type CheckResult, check } from "../../src/index.js";
 import { applyStrict, listTestRemarks, listUnaccepted } from "../../src/report/remarks/of-tests.js";
 import type { Model } from "../../src/steps/model.js";
 import { projectFiles } from "../support/files.js";
 import { compileSpec, textOf } from "../support/models.js";
+import { byGroup } from "../support/remarks.js";
 
 /*
  * Runs every model of every spec in the repository through both engines. Verdicts, counts, behaviours, findings and
@@ -41,10 +41,10 @@ const BEYOND_BUDGET = ["specs/treiber.steps", "specs/proofs/account.steps", "spe
 
 /** Omits the note that this budget has ended, and how a race is shown. Its claim and its cause stay. */
 function withinBudget(result: CheckResult): CheckResult {
-  const ownRemarks = (result.ownRemarks ?? [])
+  const remarks = result.remarks
     .filter(({ code }) => code !== "atomicity undecided")
     .map((each) => (each.code === "depends on atomicity" ? { ...each, repair: undefined, evidence: undefined } : each));
-  return { ...result, ownRemarks };
+  return { ...result, remarks };
 }
 
 /** Does what `everystep test --strict` does after its search. */
@@ -54,7 +54,7 @@ async function expectAsWritten(model: Model, whole: CheckResult): Promise<void> 
   const options = unreducedOptions(whole, chosen);
   const unreduced = options && (await check(model, { continue: true, ...options }));
   expect(listUnmet(whole, chosen, unreduced)).toEqual([]);
-  const remarks = listUnaccepted(listTestRemarks(fromReleased(whole), model.source), model.source.slice(chosen.span));
+  const remarks = listUnaccepted(listTestRemarks(whole, model.source), model.source.slice(chosen.span));
   expect(applyStrict(remarks).failures).toEqual([]);
 }
 
@@ -74,10 +74,10 @@ test.each(cases.filter(({ file, model }) => !slow.includes(`${file} ${model}`)))
     if (file === "specs/replicas.steps" && stopped.countsAfterDeadlock !== undefined) {
       // Past the deadlock, only the compiled engine has the budget for all states.
       expect([first.counts, first.claims[0]]).toEqual([stopped.counts, stopped.claims[0]]);
-      expect([first.countsAfterDeadlock, first.claims, first.findings]).toEqual([
+      expect([first.countsAfterDeadlock, first.claims, byGroup(first).findings]).toEqual([
         reference.counts,
         reference.claims,
-        reference.findings,
+        byGroup(reference).findings,
       ]);
     } else expect(compared(first)).toEqual(compared(stopped));
   },

@@ -1,7 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { fromReleased } from "../../src/engine/remarks/released-fields.js";
 import { check, compile } from "../../src/index.js";
 import { createFileReader } from "../../src/node/files.js";
 import { loadRun, saveRun } from "../../src/node/saved-run.js";
@@ -30,7 +29,7 @@ it.each(readdirSync(folder))("the result of %s fits the schema, and is loaded as
   });
   if (model === undefined) throw new Error(`${name} does not compile with ${models}`);
   const result = await check(model, { continue: true, why: true, maxStates: 5000 });
-  expect(violations("check", JSON.parse(formatJson(fromReleased(result), source)))).toEqual([]);
+  expect(violations("check", JSON.parse(formatJson(result, source)))).toEqual([]);
   const saved = join(temporaryFolder(), "a.run");
   saveRun(saved, { result, source });
   expect(loadRun(saved).result).toEqual(result);

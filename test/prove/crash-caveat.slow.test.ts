@@ -3,11 +3,12 @@ import { findEndingProcesses } from "../../src/doubts/crashes/exits.js";
 import { lastLabelRepair } from "../../src/doubts/crashes/repairs.js";
 import { applyEdits } from "../../src/engine/crash-caveat.js";
 import type { HasRemarks } from "../../src/engine/remark.js";
-import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
+import { listLeadingCaveats } from "../../src/engine/remarks/caveat.js";
 import { Problem } from "../../src/prove/problem.js";
 import { prove } from "../../src/prove/prove.js";
 import { proofTable } from "../../src/prove/table/proof-table.js";
-import { describeCrashCaveat } from "../../src/report/advice/crashes.js";
+import { formatCaveatSentence } from "../../src/report/remarks/format.js";
+import { byGroup } from "../support/remarks.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { AMPLE_SECONDS, testSolver } from "./support.js";
 
@@ -30,9 +31,8 @@ ${rest}`;
 const WOULD = "A crash after the last statement would";
 
 function sentencesOf(result: HasRemarks): string[] | undefined {
-  return toReleasedFields(result).crashCaveats?.map(({ kind, ...rest }) =>
-    describeCrashCaveat({ code: kind, ...rest }),
-  );
+  const sentences = listLeadingCaveats(result).map(formatCaveatSentence);
+  return sentences.length === 0 ? undefined : sentences;
 }
 
 describe("a proof of a spec whose processes end and can crash", () => {
@@ -53,7 +53,7 @@ describe("a proof of a spec whose processes end and can crash", () => {
   it("places an assertion in the text as written", async () => {
     const text = specOf("assert not acked", "");
     const result = await prove({ text }, solver, { seconds: AMPLE_SECONDS, isInductionOnly: true });
-    const span = toReleasedFields(result).crashCaveats?.[0]?.faults[0]?.fault.span;
+    const span = byGroup(result).caveats[0]?.evidence?.faults[0]?.fault.span;
     expect(text.slice(span?.start, span?.end)).toMatch(/^(assert )?not acked$/);
   });
 

@@ -1,5 +1,4 @@
 import { expect, it } from "vitest";
-import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { ProverOptions } from "../../src/prove/options.js";
 import { Problem } from "../../src/prove/problem.js";
 import { prove } from "../../src/prove/prove.js";
@@ -9,6 +8,7 @@ import type { ProofProgress, ProofResult } from "../../src/prove/result.js";
 import { proveTla } from "../../src/prove/tla/prove-tla.js";
 import { remarksOf } from "../../src/report/remarks/remarks.js";
 import { plain } from "../../src/report/style.js";
+import { byGroup } from "../support/remarks.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { moduleOf } from "./finite/support.js";
 import { AMPLE_SECONDS, testSolver } from "./support.js";
@@ -18,7 +18,7 @@ useSmallBatches();
 const solver = await testSolver();
 const limits = { seconds: AMPLE_SECONDS, spareSeconds: 0.1 };
 const kindsOf = (result: ProofResult | undefined) =>
-  result?.smallSearch ? toReleasedFields(result.smallSearch).findings.map(({ kind }) => kind) : [];
+  result?.smallSearch ? byGroup(result.smallSearch).findings.map(({ code }) => code) : [];
 
 const BLOCK = "progress Served { helpful: P(i) }";
 const specOf = (away: string, rest = BLOCK): string => `spec S  const N = 2

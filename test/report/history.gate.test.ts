@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import type { History, HistoryCall } from "../../src/engine/history.js";
-import { fromReleased } from "../../src/engine/remarks/released-fields.js";
 import { check, compile, formatReport, simulate } from "../../src/index.js";
 import { drawHistory } from "../../src/pictures/history.js";
 import { formatShape, PALETTE } from "../../src/pictures/svg-file.js";
@@ -148,7 +147,7 @@ describe("the report of a linearizable claim", () => {
     const order = /write\(\).*explains read\(\): 0.*nitial state/s;
     for (const format of ["text", "markdown", "svg"] as const)
       expect(formatReport(result, { model, format })).toMatch(order);
-    expect(formatUnexpectedHistories(fromReleased(result), model).join()).toContain("├ read(): 0 ─✗");
+    expect(formatUnexpectedHistories(result, model).join()).toContain("├ read(): 0 ─✗");
     const simulated = await simulate(model, { engine: "reference", runs: 5 });
     expect(formatReport(simulated)).toMatch(order);
     expect(simulated.checked).toEqual([{ kind: "invariant", name: "Register", linearizable: { maxPending: 1 } }]);

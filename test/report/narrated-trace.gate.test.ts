@@ -2,7 +2,6 @@ import { readFileSync } from "node:fs";
 import { stripVTControlCharacters } from "node:util";
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
-import { fromReleased } from "../../src/engine/remarks/released-fields.js";
 import { check, compile, formatReport } from "../../src/index.js";
 import { describeFigure } from "../../src/report/titled-traces.js";
 
@@ -153,6 +152,6 @@ model m { ${model} }`;
     );
     expect(full).toContain("constraint Few cut off 1 state");
     expect((await reportsOf(spec("holds Natural"))).brief).toContain("constraint Few cut off 1 state");
-    expect(describeFigure(fromReleased(result))).toBe("The output shows one trace: Two is reached after 2 steps.\n");
+    expect(describeFigure(result)).toBe("The output shows one trace: Two is reached after 2 steps.\n");
   });
 });

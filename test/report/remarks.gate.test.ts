@@ -7,12 +7,6 @@ import { joinResults } from "../../src/check/monitor/join-results.js";
 import { withoutRemarksOn, withRemarksOfOther } from "../../src/check/outcome/carry-remarks.js";
 import { status } from "../../src/cli/exit-status.js";
 import { withRemarks } from "../../src/engine/remark.js";
-import {
-  fromReleased,
-  toReleasedCheck,
-  toReleasedFields,
-  toReleasedSimulation,
-} from "../../src/engine/remarks/released-fields.js";
 import { check, compile, formatReport, remarksOf, simulate } from "../../src/index.js";
 import { type Run, saveRun } from "../../src/node/saved-run.js";
 import { formatInduction } from "../../src/report/induction.js";
@@ -22,12 +16,13 @@ import { formatHeadline } from "../../src/report/verdict.js";
 import { runInProcess, traceInProcess } from "../stored/trace-in-process.js";
 import { temporaryFolder } from "../support/files.js";
 import { inventRemark, inventRemarks, STRICT_STATUSES } from "../support/invented-remarks.js";
+import { byGroup } from "../support/remarks.js";
 import { violations } from "../support/schema.js";
 
 async function checkFlip(claim: string) {
   const text = `spec Flip\nvar x: 0..2 = 0\naction Flip { x := 1 - x }\ninvariant Low: ${claim}\n`;
   const model = present(compile(text, { name: "flip.steps" }).model);
-  return { model, source: model.source, result: fromReleased(await check(model, { engine: "reference" })) };
+  return { model, source: model.source, result: await check(model, { engine: "reference" }) };
 }
 
 function save(run: Run): string {
@@ -42,14 +37,14 @@ describe.each(Object.entries(STRICT_STATUSES))("an invented remark of the level 
   const remark = inventRemark(level, ["Low"]);
   const { span: _, ...inJson } = remark;
   const result = withRemarks(clean, [remark]);
-  const released = toReleasedCheck(result);
+  const released = result;
 
   it("is in the reports of a check and of induction", () => {
     expect(remarksOf(released)).toEqual([remark]);
     expect(formatReport(released, { model })).toContain(remark.message);
     expect(formatInduction(result, present(result.claims[1]), { style: plain, source })).toContain(remark.message);
     const document = JSON.parse(formatReport(released, { model, format: "json" }));
-    expect(document).toMatchObject({ status: "holds", findings: [], remarks: [inJson] });
+    expect(document).toMatchObject({ status: "holds", remarks: [inJson] });
     expect(violations("check", document)).toEqual([]);
   });
 
@@ -62,8 +57,8 @@ describe.each(Object.entries(STRICT_STATUSES))("an invented remark of the level 
   });
 
   it("is in the reports of a simulation", async () => {
-    const walked = fromReleased(await simulate(model, { runs: 1, steps: 2, seed: 1, engine: "reference" }));
-    const runs = toReleasedSimulation(withRemarks(walked, [remark]));
+    const walked = await simulate(model, { runs: 1, steps: 2, seed: 1, engine: "reference" });
+    const runs = withRemarks(walked, [remark]);
     expect(formatReport(runs, { model })).toContain(remark.message);
     expect(JSON.parse(formatReport(runs, { format: "json" })).remarks).toEqual([inJson]);
   });
@@ -81,19 +76,19 @@ describe("remarks", () => {
 
   it("include the warnings of a saved run", async () => {
     const warnings = ["W0104", "W0101"].map((code) => ({ code, message: "look" }));
-    const { stdout } = await traceInProcess(save({ result: toReleasedCheck(clean), source, warnings }), []);
+    const { stdout } = await traceInProcess(save({ result: clean, source, warnings }), []);
     expect(stdout).toContain("in doubt because of the warning W0104.");
   });
 
   it("print no control characters", () => {
     const remarks = inventRemarks(["Low"]).map((each) => ({ ...each, message: "\u001b[2J" }));
-    const result = toReleasedCheck(withRemarks(clean, remarks));
+    const result = withRemarks(clean, remarks);
     expect([formatReport(result), ...remarksOf(result).map(({ message }) => message)].join()).not.toContain("\u001b");
   });
 
   it("of two searches are joined", () => {
     const [first, later] = [withRemarks(clean, inventRemarks(["A"])), withRemarks(clean, inventRemarks(["Low"]))];
-    expect(toReleasedFields(joinResults(first, later)).ownRemarks).toEqual(inventRemarks(["A", "Low"]));
+    expect(byGroup(joinResults(first, later)).general).toEqual(inventRemarks(["A", "Low"]));
     expect(withoutRemarksOn("A", joinResults(first, later))).toEqual(later);
     expect(withoutRemarksOn("A", first)).toEqual(clean);
   });
@@ -104,9 +99,7 @@ describe("remarks", () => {
     const versions = new Versions<object>({ renewed });
     for (const _ of versions) versions.add(present(results.shift()));
     const { result } = versions.join();
-    expect(remarksOf(toReleasedCheck(result))).toMatchObject([
-      { level: "open", message: expect.stringContaining("in the algorithm") },
-    ]);
+    expect(remarksOf(result)).toMatchObject([{ level: "open", message: expect.stringContaining("in the algorithm") }]);
   });
 
   it("name a finding that only the algorithm has", async () => {
@@ -146,7 +139,7 @@ describe("evidence", () => {
   it("of a variant is shown, but never replayed on the spec", async () => {
     const { claims, faults } = (await checkFlip("x < 1")).result;
     const evidence = { claims, faults, premise: "at full moon" };
-    const result = toReleasedCheck(withRemarks(clean, [{ ...inventRemark("doubt", ["Low"]), evidence }]));
+    const result = withRemarks(clean, [{ ...inventRemark("doubt", ["Low"]), evidence }]);
     expect(formatReport(result)).toContain("At full moon, this would happen.\nLow fails");
     expect(formatReport(result, { format: "mermaid" })).toContain("at full moon, Low fails");
     expect(() => formatReport(result, { model, format: "svg" })).toThrow("only of an edited copy");
@@ -156,8 +149,8 @@ describe("evidence", () => {
   it("with a damaged trace is refused", async () => {
     const failed = present((await checkFlip("x < 1")).result.claims[1]);
     const evidence = { claims: [{ ...failed, trace: { ...present(failed.trace), variables: [] } }], faults: [] };
-    const result = toReleasedCheck(withRemarks(clean, [{ ...inventRemark("doubt", ["Low"]), evidence }]));
-    expect((await traceInProcess(save({ result, source }), [])).stderr).toContain("ownRemarks[0]");
+    const result = withRemarks(clean, [{ ...inventRemark("doubt", ["Low"]), evidence }]);
+    expect((await traceInProcess(save({ result, source }), [])).stderr).toContain("remarks[0]");
   });
 
   it.each(["mermaid", "markdown", "svg"])("of a hidden race is drawn as %s by `check` alone", async (format) => {

@@ -1,13 +1,14 @@
 import { expect, it } from "vitest";
 import { SlowdownLines } from "../../src/cli/progress.js";
-import { NO_PLACE } from "../../src/engine/note.js";
+import { NO_PLACE, noteOn } from "../../src/engine/note.js";
+import { subjectOf } from "../../src/engine/remark.js";
 import { modelOf } from "../support/spec.js";
 
 it("names each cause once, when the search has become slow", () => {
   const model = modelOf("spec S  action A { skip }");
   const written: string[] = [];
-  const lines = new SlowdownLines(({ name }) => written.push(name));
-  const add = (name: string) => lines.add({ code: "search slowed", name, message: "", span: NO_PLACE }, model);
+  const lines = new SlowdownLines((note) => written.push(subjectOf(note)));
+  const add = (name: string) => lines.add(noteOn("search slowed", { name, message: "", span: NO_PLACE }), model);
   add("printing");
   add("workers");
   lines.advanceTo(1);

@@ -4,6 +4,7 @@ import { afterEach, describe, expect, test, vi } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import * as terminal from "../../src/cli/terminal.js";
 import { runTest, type TestCommand } from "../../src/cli/test.js";
+import { findingOn } from "../../src/engine/finding.js";
 import { type Remark, withRemarks } from "../../src/engine/remark.js";
 import * as inNode from "../../src/node/check-within.js";
 import * as versions from "../../src/node/prove-versions.js";
@@ -134,7 +135,7 @@ test("a doubt outweighs an open question", async () => {
 });
 
 test("a claim that is empty at the prover's size is in doubt, unless the model's own search tests it", async () => {
-  const finding = { code: "true of every behaviour", claim: "Low", text: "", span: { start: 0, end: 1 } } as const;
+  const finding = findingOn("true of every behaviour", { name: "Low", text: "", span: { start: 0, end: 1 } });
   stubProof({ smallSearch: { constants: [{ name: "N", value: 1 }], states: 1, remarks: [finding] } });
   await expectRemark(steps("proved Low"), "at N = 1, Low is always true", true, 1);
   await expectRemark(steps("holds Low  proved Low"), "Low is always true", false, 0);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { Source } from "../../src/base/source.js";
+import { findingOn } from "../../src/engine/finding.js";
 import type { Cut } from "../../src/engine/result.js";
 import { formatDuration, groupDigits, joinWords } from "../../src/report/phrases.js";
 import { coloured, plain } from "../../src/report/style.js";
@@ -272,7 +273,7 @@ Symmetry reduction of RM is off, because F follows too many values at once: the 
   });
 
   it("says what --strict makes of findings", () => {
-    const remarks = [{ code: "step never taken" as const, name: "Read", span: at("A") }];
+    const remarks = [findingOn("step never taken", { name: "Read", span: at("A") })];
     expect(formatCheck(result({ remarks }), { ...options, strict: true })).toMatch(
       /\nStrict: 1 finding counts as a failure\.\n$/,
     );
@@ -284,13 +285,13 @@ describe("findings", () => {
     const text = formatCheck(
       result({
         remarks: [
-          { code: "step never taken", name: "Read", span: at("action") },
-          { code: "label never reached", name: "P.Li4", span: at("action") },
-          { code: "step changes nothing", name: "A", span: at("action") },
-          { code: "left side never true", claim: "Together", text: "road ==\n  []", span: at("x + 1") },
-          { code: "always over an empty set", claim: "I", text: "forall i in S: p", span: at("x + 1") },
-          { code: "no claim depends on", what: "variable", name: "x", span: at("var") },
-          { code: "cut off by a constraint", name: "Bound", outside: 12, span: at("spec") },
+          findingOn("step never taken", { name: "Read", span: at("action") }),
+          findingOn("label never reached", { name: "P.Li4", span: at("action") }),
+          findingOn("step changes nothing", { name: "A", span: at("action") }),
+          findingOn("left side never true", { name: "Together", text: "road ==\n  []", span: at("x + 1") }),
+          findingOn("always over an empty set", { name: "I", text: "forall i in S: p", span: at("x + 1") }),
+          findingOn("no claim depends on", { what: "variable", name: "x", span: at("var") }),
+          findingOn("cut off by a constraint", { name: "Bound", outside: 12, span: at("spec") }),
         ],
         constraints: [{ name: "Bound", outside: 12, example: mutexTrace }],
       }),

@@ -2,12 +2,11 @@ import { afterEach, describe, expect, test, vi } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
 import type { CheckOptions, InternalOptions } from "../../src/check/options.js";
-import { remarksOnAssumed } from "../../src/engine/assumed.js";
-import { fromReleased, toReleasedCheck, toReleasedFields } from "../../src/engine/remarks/released-fields.js";
+import { assumedBy, remarksOnAssumed } from "../../src/engine/assumed.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { compile, formatReport } from "../../src/index.js";
-import { formatAssumedLines } from "../../src/report/advice/assumed.js";
 import { formatInduction } from "../../src/report/induction.js";
+import { formatAssumedLines } from "../../src/report/remarks/placement.js";
 import { plain } from "../../src/report/style.js";
 import type { Snapshot } from "../../src/search/packed/checkpoint.js";
 import { moduleOf } from "../support/branch-notes.js";
@@ -15,6 +14,7 @@ import { restored, type Saved } from "../support/checkpoints.js";
 import { useCountingClock } from "../support/clock.js";
 import { checkOnLocalCluster } from "../support/local-cluster.js";
 import { oneOf, seeded } from "../support/mutations.js";
+import { byGroup } from "../support/remarks.js";
 import { sameResults } from "../support/same-results.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../support/spec.js";
@@ -28,7 +28,7 @@ afterEach(() => vi.restoreAllMocks());
 const SEEDS = Array.from({ length: Number(process.env.SPECS ?? 25) }, (_, seed) => seed);
 
 function namedIn(result: CheckResult): string[] {
-  return toReleasedFields(result).assumes?.mailboxes?.map(({ channel }) => channel) ?? [];
+  return byGroup(result).assumed.mailboxes?.map(({ channel }) => channel) ?? [];
 }
 
 describe("a full mailbox", () => {
@@ -54,7 +54,7 @@ describe("a full mailbox", () => {
     [`${FLOOD}  invariant I: len(d) <= 1`, ["d"], { reduce: true }],
     ["fair action A { either { send true to d } or { skip } }  property L: eventually d != []", ["d"]],
   ])("in `%s` is one of %j", async (text, named, options = {}) => {
-    expect(namedIn(fromReleased(await sameResults(modelOf(HEAD + text), options)))).toEqual(named);
+    expect(namedIn(await sameResults(modelOf(HEAD + text), options))).toEqual(named);
   });
 
   test("is named beside an inductive claim, whose steps start in unreachable states too", async () => {
@@ -74,7 +74,7 @@ describe("a full mailbox", () => {
         action Write { primary := not primary  send primary to updates }
         action Apply { receive v from updates  replica := v }
         invariant Converged: updates == [] => replica == primary`);
-    expect(formatReport(toReleasedCheck(await check(specOf(1))))).toContain(
+    expect(formatReport(await check(specOf(1)))).toContain(
       "\nAssumes that senders wait while updates (max 1) is full. If real senders do not, `max` can hide a bug.\n",
     );
     expect((await check(specOf(2))).status).toBe("fails");
@@ -100,15 +100,15 @@ describe("a full mailbox", () => {
 
   test.each(SEEDS)("is named exactly if more room adds steps: seed %i", async (seed) => {
     const make = () => modelOf(randomSpec(seed));
-    const { counts, assumes } = toReleasedCheck(await check(make(), { symmetry: false }));
+    const { counts, assumed } = byGroup(await check(make(), { symmetry: false }));
     const expected: string[] = [];
     for (const channel of CHANNELS) {
       const larger = await check(modelOf(randomSpec(seed, channel)), { symmetry: false });
       if (larger.counts.steps !== counts.steps) expected.push(channel.charAt(0));
     }
     const result = await sameResults(make());
-    expect(namedIn(fromReleased(result))).toEqual(expected);
-    expect(result.assumes).toEqual(assumes);
+    expect(namedIn(result)).toEqual(expected);
+    expect(assumedBy(result)).toEqual(assumed);
     if (seed % 5 === 0) expect(namedIn(await checkOnLocalCluster(make, {}, { partitions: 3 }))).toEqual(expected);
   });
 
@@ -167,18 +167,18 @@ describe("a full mailbox", () => {
     const options: InternalOptions = { keeper: { due: () => false, keep }, isSavedAtEnd: true };
     const whole = await check(model, options);
     const resumed = await check(model, { from: restored(present(all[0])) });
-    expect([namedIn(resumed), toReleasedFields(resumed).findings]).toEqual([["c"], toReleasedFields(whole).findings]);
+    expect([namedIn(resumed), byGroup(resumed).findings]).toEqual([["c"], byGroup(whole).findings]);
   });
 });
 
 test("the verdict names a constraint, even if no claim is checked", async () => {
   const model = moduleOf("VARIABLE x  Init == x = 0  Next == x' = x + 1  C == x < 2", "CONSTRAINT C");
-  expect(formatReport(toReleasedCheck(await check(model)))).toContain("Holds within C: every reachable state inside");
+  expect(formatReport(await check(model))).toContain("Holds within C: every reachable state inside");
 });
 
 describe("the fairness", () => {
   const fairnessIn = (result: CheckResult) =>
-    toReleasedFields(result).assumes?.fairness?.map((each) => Object.values(each).join(" "));
+    byGroup(result).assumed.fairness?.map((each) => Object.values(each).join(" "));
   const SPEC = `spec S  var x: bool = false  done when true
     fair action A(i in 1..3) { either ok { x := true } or { when x } }
     process P(i in 1..2) { a: skip }\n`;
@@ -194,7 +194,7 @@ describe("the fairness", () => {
     ["property Safe: always (x => always x)", undefined],
     ["always possible X: x", undefined],
   ])("of `%s` is %j", async (text, expected) => {
-    expect(fairnessIn(fromReleased(await sameResults(modelOf(SPEC + text), { continue: true })))).toEqual(expected);
+    expect(fairnessIn(await sameResults(modelOf(SPEC + text), { continue: true }))).toEqual(expected);
   });
 
   test.each([
@@ -236,6 +236,6 @@ describe("the fairness", () => {
       "Liveness assumes strong fairness of Worker.ok, and weak fairness of Step0, Step1 and 7 more. " +
         "The real system must eventually take these steps.",
     ]);
-    expect(formatAssumedLines({ remarks }, true)[0]).toContain("Step7 and Step8.");
+    expect(formatAssumedLines({ remarks }, { isFull: true })[0]).toContain("Step7 and Step8.");
   });
 });

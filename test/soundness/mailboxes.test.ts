@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
-import { fromReleased } from "../../src/engine/remarks/released-fields.js";
+import { listFindings } from "../../src/engine/remarks/caveat.js";
 import { type CheckOptions, type CheckResult, check, formatReport } from "../../src/index.js";
 import { adviseOnSize } from "../../src/report/advice/large-search.js";
 import { useSmallBatches } from "../support/small-batches.js";
@@ -11,12 +11,14 @@ useSmallBatches();
 
 afterEach(() => vi.unstubAllEnvs());
 
-function verdictsOf({ status, claims, faults, findings }: CheckResult) {
+function verdictsOf({ status, claims, faults, remarks }: CheckResult) {
   return {
     status,
     claims: claims.map((each) => [each.name, each.status, each.trace?.states.length]),
     faults: faults.map(({ fault, trace }) => `${fault.span.start} ${trace.states.length}`).sort(),
-    findings: findings.map((each) => ({ ...each, outside: undefined })),
+    findings: listFindings({ remarks }).map((each) =>
+      each.code === "cut off by a constraint" ? { ...each, message: "" } : each,
+    ),
   };
 }
 
@@ -169,9 +171,9 @@ test("no claim holds if the check is interrupted before the proviso is known", a
 test("a search that is cut off suggests the rule, unless that is switched off", async () => {
   const model = modelOf(`${HEAD}${SENDER}  ${SPOILER}`);
   const result = await check(model, { maxStates: 2, engine: "reference" });
-  expect(adviseOnSize(fromReleased(result), model).join()).toContain("share only `c`");
+  expect(adviseOnSize(result, model).join()).toContain("share only `c`");
   vi.stubEnv("EVERYSTEP_OFF", "mailboxes");
-  expect(adviseOnSize(fromReleased(result), model).join()).not.toContain("--reduce");
+  expect(adviseOnSize(result, model).join()).not.toContain("--reduce");
 });
 
 const SPECS = Number(process.env.SPECS ?? 20);

@@ -3,6 +3,7 @@ import { present } from "../../src/base/present.js";
 import { type CheckOptions, check } from "../../src/index.js";
 import { compileTla } from "../../src/languages/tla/index.js";
 import { languageOf } from "../../src/languages.js";
+import { byGroup } from "../support/remarks.js";
 
 function modelWith(bound: string, config = "INVARIANT Inv CONSTRAINT Bound") {
   const text = String.raw`---- MODULE M ----
@@ -60,8 +61,8 @@ test.each([
 
 test.each(["CONSTRAINT", "ACTION_CONSTRAINT"])("%s keeps its other conjuncts", async (section) => {
   const model = modelWith("Hours(1) /\\ x < 9", `INVARIANT Inv ${section} Bound`);
-  const { counts, claims, notes } = await check(model, { engine: "reference" });
-  expect(await check(model)).toMatchObject({ counts, claims, notes, engine: { name: "generated" } });
+  const { counts, claims, notes } = byGroup(await check(model, { engine: "reference" }));
+  expect(byGroup(await check(model))).toMatchObject({ counts, claims, notes, engine: { name: "generated" } });
 });
 
 test("a search that the time cuts holds only within the constraint", async () => {

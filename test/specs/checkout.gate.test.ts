@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { filesOf } from "../../scripts/manual/blocks.mjs";
 import { check, compile } from "../../src/index.js";
 import { textOf } from "../support/models.js";
+import { byGroup } from "../support/remarks.js";
 
 const stages = filesOf(textOf("docs/tutorial/10-a-checkout.md"));
 const stageOf = (stem: string): string => stages.find(({ name }) => name === `${stem}.steps`)?.text ?? "";
@@ -26,8 +27,8 @@ describe("the checkout of the tutorial", () => {
     ["crash", "NoFreeGoods"],
   ])("at the stage %s breaks %s, and holds after its repair", async (stage, claim) => {
     expect(await failuresOf(stageOf(stage))).toEqual([claim]);
-    const { status, findings, crashCaveats = [] } = await checkText(stageOf(`${stage}_fixed`));
-    expect({ status, findings, crashCaveats }).toEqual({ status: "holds", findings: [], crashCaveats: [] });
+    const { status, findings, caveats } = byGroup(await checkText(stageOf(`${stage}_fixed`)));
+    expect({ status, findings, caveats }).toEqual({ status: "holds", findings: [], caveats: [] });
   });
 
   it("notices a `max` that keeps `Cancel` from overtaking", async () => {

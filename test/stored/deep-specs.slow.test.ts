@@ -10,8 +10,8 @@ import { root } from "../support/command.js";
 const SCRIPT = `
 import { readFileSync } from "node:fs";
 import { check, compile } from "everystep";
-const { status, ownRemarks = [] } = await check(compile(readFileSync(0, "utf8")).model);
-console.log(JSON.stringify({ status, ownRemarks }));`;
+const { status, remarks } = await check(compile(readFileSync(0, "utf8")).model);
+console.log(JSON.stringify({ status, limits: remarks.filter(({ level }) => level === "caveat" || level === "assumption") }));`;
 
 function checkCold(steps: string, arms: number): unknown {
   const chain = Array.from({ length: arms }, (_, at) => `if x == ${at + 4} { x := 3 }`).join("\nelse ");
@@ -32,9 +32,9 @@ test.each([
   ["a wait loop", TURNS],
   ["a step that sends", SENDS],
 ])("the longest chain of `else if`s in %s gets its verdict, with one caveat", (_, steps) => {
-  expect(checkCold(steps, 1990)).toMatchObject({ status: "holds", ownRemarks: [CAVEAT] });
+  expect(checkCold(steps, 1990)).toMatchObject({ status: "holds", limits: [CAVEAT] });
 });
 
 test("a short chain gets its remarks instead", () => {
-  expect(checkCold(SENDS, 3)).toMatchObject({ status: "holds", ownRemarks: [{ code: "shared fifo" }] });
+  expect(checkCold(SENDS, 3)).toMatchObject({ status: "holds", limits: [{ code: "shared fifo" }] });
 });

@@ -2,10 +2,10 @@ import { expect } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import type { CheckOptions } from "../../src/check/options.js";
 import type { Outline } from "../../src/engine/outline.js";
-import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { checkSwitched } from "../check/lowered/both.js";
 import { modelOf } from "../tla/random/compare-lowered.js";
+import { byGroup } from "./remarks.js";
 
 /** The body starts in line 1. */
 export function moduleOf(body: string, config = "", countsWitnesses = false): Outline {
@@ -18,9 +18,9 @@ export function moduleOf(body: string, config = "", countsWitnesses = false): Ou
 
 /** Returns the notes on branches, each after its line. */
 export function notesIn(result: CheckResult, { source }: Outline): readonly string[] {
-  const { notes = [] } = toReleasedFields(result);
+  const { notes } = byGroup(result);
   return notes
-    .filter(({ kind }) => kind === "branch never taken")
+    .filter(({ code }) => code === "branch never taken")
     .map(({ span, message }) => `${source.lineOf(span.start)}: ${message}`);
 }
 

@@ -1,6 +1,7 @@
 import { expect } from "vitest";
 import { type CheckOptions, type CheckResult, type ClaimResult, check, compile } from "../../src/index.js";
 import { diskIfForced } from "./forced-archive.js";
+import { byGroup } from "./remarks.js";
 
 /** The `refines` or `step refines` claim of a spec, by both engines unless one is named: their results are equal. */
 export async function refined(spec: string, abstract: string, options: CheckOptions = {}): Promise<ClaimResult> {
@@ -10,10 +11,10 @@ export async function refined(spec: string, abstract: string, options: CheckOpti
   const claims = model.claims.flatMap(({ kind, name }) => (kind.endsWith("refines") ? [name] : []));
   const by = (engine: "reference" | "generated"): Promise<CheckResult> =>
     check(model, { continue: true, engine, ...diskIfForced(), ...options, claims });
-  const { claims: found, faults, findings } = await by("reference");
+  const { claims: found, faults, findings } = byGroup(await by("reference"));
   if (options.engine === undefined) {
     const { engine, ...compiled } = await by("generated");
-    expect(compiled).toMatchObject({ claims: found, faults, findings });
+    expect(byGroup(compiled)).toMatchObject({ claims: found, faults, findings });
     expect(engine).toEqual({ name: "generated", refused: undefined });
   }
   const claim = found.find(({ kind }) => kind.endsWith("refines"));

@@ -2,10 +2,11 @@ import { expect } from "vitest";
 import { checkRealStates } from "../../src/check/caveats.js";
 import type { CheckOptions } from "../../src/check/options.js";
 import { graphClaims, selectClaims } from "../../src/check/select-claims.js";
+import { emptiedClaimOf } from "../../src/engine/finding.js";
 import type { Outline } from "../../src/engine/outline.js";
-import { toReleasedFields } from "../../src/engine/remarks/released-fields.js";
 import type { CheckResult, ClaimResult, FaultResult } from "../../src/engine/result.js";
 import { type ClusterSetup, checkOnLocalCluster } from "./local-cluster.js";
+import { byGroup } from "./remarks.js";
 
 /* Compares a check on a cluster with a local one, in all that does not depend on the order of the states in a level. */
 
@@ -109,11 +110,9 @@ function factsOf(result: CheckResult, { onGraph, whole }: Local) {
       .filter((fault) => !isAtDecision(fault, result) && !ofGraph.some((name) => fault.during.endsWith(` ${name}`)))
       .map(({ fault: { span }, trace }) => `${span.start} ${span.end} after ${trace.states.length}`)
       .sort(),
-    findings: toReleasedFields(result)
-      .findings.filter(
-        (finding) => !("claim" in finding && ofGraph.includes(finding.claim)) && !/fair/.test(finding.kind),
-      )
-      .map(({ kind, span }) => `${kind} ${span?.start}`),
+    findings: byGroup(result)
+      .findings.filter((finding) => !ofGraph.includes(emptiedClaimOf(finding) ?? "") && !/fair/.test(finding.code))
+      .map(({ code, span }) => `${code} ${span.start}`),
     constraints: constraints.map(({ name, outside, example }) => [name, outside, example?.states.length]),
   };
 }

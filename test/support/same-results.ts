@@ -1,5 +1,4 @@
 import { expect } from "vitest";
-import { fromReleased } from "../../src/engine/remarks/released-fields.js";
 import { type CheckOptions, type CheckResult, check } from "../../src/index.js";
 import type { Model } from "../../src/steps/model.js";
 import { difference } from "../steps/random/compare.js";
@@ -10,6 +9,6 @@ export async function sameResults(model: Model, options: CheckOptions = {}): Pro
   const reference = await check(model, { ...options, engine: "reference" });
   const result = await check(model, { ...diskIfForced(), ...options, engine: "generated", memory: 2 ** 34 });
   expect(result.engine.name).toBe("generated");
-  expect(difference({ result: fromReleased(reference) }, { result: fromReleased(result) })).toBeUndefined();
+  expect(difference({ result: reference }, { result })).toBeUndefined();
   return result;
 }

@@ -1,5 +1,6 @@
 import { expect } from "vitest";
 import { type CheckOptions, type CheckResult, check, compile } from "../../src/index.js";
+import { byGroup } from "./remarks.js";
 
 /** Checks a spec with both engines, which must agree on its claims. `abstract`: the text that a `refines` reads. */
 export async function checkWithBoth(text: string, abstract = "", options: CheckOptions = {}): Promise<CheckResult> {
@@ -8,7 +9,7 @@ export async function checkWithBoth(text: string, abstract = "", options: CheckO
   const reference = await check(model, { continue: true, engine: "reference", ...options });
   const compiled = await check(model, { continue: true, engine: "generated", ...options });
   expect(statusesOf(compiled)).toEqual(statusesOf(reference));
-  expect(compiled.findings).toEqual(reference.findings);
+  expect(byGroup(compiled).findings).toEqual(byGroup(reference).findings);
   return compiled;
 }
 

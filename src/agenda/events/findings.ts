@@ -1,4 +1,4 @@
-import type { AnyRemark } from "../../engine/remark.js";
+import type { Remark } from "../../engine/remark.js";
 import type { Searched } from "../../engine/remarks/doubt.js";
 import type { CheckResult, Rung } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
@@ -10,7 +10,7 @@ import type { PreparedEvents } from "./prepare.js";
 const COUNTED = ["step never taken", "left side never true", "always over an empty set"];
 
 /** Returns the remarks on the steps and the parts of claims that a complete search by events has left idle. */
-export function listIdle(result: CheckResult, rung: Rung, prepared: PreparedEvents, code: EventCode): AnyRemark[] {
+export function listIdle(result: CheckResult, rung: Rung, prepared: PreparedEvents, code: EventCode): Remark[] {
   const { engine, reduction, module } = prepared;
   const { model, system } = engine;
   const taken = system.transitions.map(({ name, copyOf = name }) => Number(!rung.untaken.includes(copyOf)));

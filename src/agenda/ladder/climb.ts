@@ -10,7 +10,7 @@ import type { InPause } from "../../check/running/pauses.js";
 import { selectClaims } from "../../check/select-claims.js";
 import type { Cutting, RisingBounds, RungModel, Rungs, Scout, StampVariant } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
-import { listRemarks, needsAllStates } from "../../engine/remark.js";
+import { listRemarks, needsAllStates, subjectOf } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult, Rung } from "../../engine/result.js";
 import { Turns } from "../turns.js";
 import { COSTS, TURN, WEIGHTS, workOf } from "../work.js";
@@ -177,7 +177,7 @@ export class Climb {
     this.#tested = [...this.#tested, ...tested];
     this.#watched = listRemarks("finding", found).flatMap((each) =>
       each.code === "step never taken" || each.code === "label never reached" || each.code === "procedure never called"
-        ? each.name
+        ? subjectOf(each)
         : [],
     );
     const isLive = ({ kind, name }: ClaimResult): boolean =>

@@ -4,10 +4,10 @@ import { checkClaims } from "../../check/check-claims.js";
 import type { Check } from "../../check/options.js";
 import { withoutRemarksOn } from "../../check/outcome/carry-remarks.js";
 import { statusOfClaims } from "../../check/outcome/grant-holds.js";
-import type { Finding } from "../../engine/finding.js";
-import { NO_PLACE } from "../../engine/note.js";
+import { emptiedClaimOf, IDLE_FAIRNESS } from "../../engine/finding.js";
+import { NO_PLACE, noteOn } from "../../engine/note.js";
 import { excerptOf, type Outline } from "../../engine/outline.js";
-import { type AnyRemark, isOfForm, listRemarks, remarkOn, withoutRemarks } from "../../engine/remark.js";
+import { isInGroup, listRemarks, type Remark, remarkOn, subjectOf, withoutRemarks } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import type { Ground, RungSearch } from "./climb.js";
@@ -20,7 +20,7 @@ export function withoutMarks({ found, written }: RungSearch, model: Outline): Ch
   const unprobed = probes.reduce((result, probe) => withoutRemarksOn(probe, result), found);
   const claims = found.claims.slice(0, 1 + model.claims.length);
   const status = statusOfClaims(claims, found.faults.length > 0);
-  return withoutRemarks({ ...unprobed, claims, status }, (each) => "isOfRung" in each);
+  return withoutRemarks({ ...unprobed, claims, status }, ({ details }) => details?.isOfRung === true);
 }
 
 /** Adds what the doubts find in their copies of the spec, within the bounds of a search. */
@@ -42,7 +42,7 @@ export function withDoubtsWithin(
 }
 
 /** Returns the remarks that the report of a single rung has. */
-export function listRemarksOfRung(result: CheckResult, { axes, written }: RungSearch, model: Outline): AnyRemark[] {
+export function listRemarksOfRung(result: CheckResult, { axes, written }: RungSearch, model: Outline): Remark[] {
   const remarks = result.remarks.filter((each) => !isInSentence(each));
   const raised = written.raised.map((name) => {
     const message = `a bound is raised for ${name}: a variable with several counters gets their greatest bound`;
@@ -52,37 +52,31 @@ export function listRemarksOfRung(result: CheckResult, { axes, written }: RungSe
 }
 
 /** True if the sentences about the rung say the same. */
-function isInSentence(remark: AnyRemark): boolean {
-  return (
-    remark.code === "cut off by a constraint" || (isOfForm("note", remark) && remark.code === "branch never taken")
-  );
+function isInSentence(remark: Remark): boolean {
+  return remark.code === "cut off by a constraint" || remark.code === "branch never taken";
 }
 
 /** A step or a part of a claim may be idle only because of the bounds, so it gets a note. An empty claim does not. */
-export function asCutByBounds(remarks: readonly AnyRemark[], model: Outline): AnyRemark[] {
-  const isIdlePart = (finding: Finding) => IDLE_PARTS.includes(finding.code);
+export function asCutByBounds(remarks: readonly Remark[], model: Outline): Remark[] {
+  const isIdlePart = (finding: Remark) => IDLE_PARTS.includes(finding.code);
   const idle = listRemarks("finding", { remarks }).filter(isIdlePart);
   const isTested = (claim: string): boolean => {
-    const spans = idle.flatMap((each) => ("claim" in each && each.claim === claim ? each.span : []));
+    const spans = idle.flatMap((each) => (emptiedClaimOf(each) === claim ? each.span : []));
     return present(languageOf(model).rungs)(model).isTestedDespite(claim, spans);
   };
-  return remarks.flatMap((remark): AnyRemark | [] => {
-    if (!isOfForm("finding", remark)) return remark;
+  return remarks.flatMap((remark): Remark | [] => {
+    if (!isInGroup("finding", remark)) return remark;
     const { code, span } = remark;
+    const name = subjectOf(remark);
     // The steps of that fairness have their notes.
-    if (code === "fair to nothing") return [];
+    if (IDLE_FAIRNESS.includes(code)) return [];
     if (code === "step never taken" || code === "label never reached" || code === "step changes nothing") {
       const lack = code === "step changes nothing" ? "changes nothing" : "is never taken";
-      return {
-        code: "branch never taken",
-        name: remark.name,
-        message: `${remark.name} ${lack} within the bounds`,
-        span,
-      };
+      return noteOn("branch never taken", { name, message: `${name} ${lack} within the bounds`, span });
     }
-    if (!isIdlePart(remark) || !("claim" in remark) || !isTested(remark.claim)) return remark;
+    if (!isIdlePart(remark) || !isTested(name)) return remark;
     const lack = code === "always over an empty set" ? "ranges over an empty set" : "is never true";
-    const message = `in ${remark.claim}, \`${excerptOf(span, model)}\` ${lack} within the bounds`;
-    return { code: "idle part", name: remark.claim, message, span };
+    const message = `in ${name}, \`${excerptOf(span, model)}\` ${lack} within the bounds`;
+    return noteOn("idle part", { name, message, span });
   });
 }

@@ -90,7 +90,7 @@ export function carryRemarks(ofVariant: CheckResult, variant: StampVariant): Che
       ...listRemarks("finding", found),
       ...listRemarks("note", found).filter(needsAllStates),
       ...listRemarks("assumption", found),
-      ...listRemarks("worded", found)
+      ...listRemarks("general", found)
         .filter(isOfHolding)
         .map(({ evidence, ...remark }) => remark),
     ],

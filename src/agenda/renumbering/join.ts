@@ -1,5 +1,6 @@
 import { grantHolds, statusOfClaims } from "../../check/outcome/grant-holds.js";
-import { type AnyRemark, isOfForm, listRemarks, type Remark } from "../../engine/remark.js";
+import { isInGroup, listRemarks, type Remark } from "../../engine/remark.js";
+import { caveatCodeOf } from "../../engine/remarks/caveat.js";
 import { gapsOf } from "../../engine/remarks/gap.js";
 import { joinRemarks, listNew } from "../../engine/remarks/join.js";
 import type { CheckResult, ClaimResult, Renumbering } from "../../engine/result.js";
@@ -42,16 +43,17 @@ export function joinResults(first: CheckResult, renumbered: Renumbered, doubts: 
   const later = doubts.remarks.filter((each) => isWorthAdding(each, first));
   // If no status changes, neither does that of `--strict`. So the further claim gets a caveat, or is not made.
   const isSame = first.exact && claims.every(({ status }, at) => status === first.claims[at]?.status);
-  const isObstacle = (each: AnyRemark): boolean =>
-    each.code === "variant unfinished" || isOfForm("finding", each) || isOfForm("caveat", each);
+  const isObstacle = (each: Remark): boolean =>
+    each.code === "variant unfinished" || isInGroup("finding", each) || isInGroup("caveat", each);
   if (isSame && later.some(isObstacle)) return { ...first, seconds: doubts.seconds };
 
   const restated = later.map((each) => {
-    if (!isOfForm("worded", each)) return each;
+    if (!isInGroup("general", each)) return each;
     return restateWithout(cutting, isSame && each.level === "doubt" ? { ...each, level: "caveat" } : each);
   });
+  const isOfRace = (each: Remark): boolean => isInGroup("caveat", each) && caveatCodeOf(each) === "hidden race";
   // The assumptions of the variant cover more states. A caveat on calls precedes those on crashes.
-  const leading = [...listRemarks("assumption", doubts), ...later.filter(({ code }) => code === "label at a call")];
+  const leading = [...listRemarks("assumption", doubts), ...later.filter(isOfRace)];
   const status = statusOfClaims(claims, first.status === "fails");
   const { isCutAmongInitial, ...kept } = first;
   return {
@@ -66,12 +68,12 @@ export function joinResults(first: CheckResult, renumbered: Renumbered, doubts: 
 }
 
 /** The doubts have examined both searches. A second example for the same claims says nothing new. */
-function isWorthAdding(remark: AnyRemark, first: CheckResult): boolean {
-  if (first.exact && isOfForm("note", remark)) return false;
-  if (!isOfForm("worded", remark)) return listNew([remark], first.remarks).length > 0;
+function isWorthAdding(remark: Remark, first: CheckResult): boolean {
+  if (first.exact && isInGroup("note", remark)) return false;
+  if (!isInGroup("general", remark)) return listNew([remark], first.remarks).length > 0;
   // A check reports only one race within steps.
   const isSaidOnce = remark.level === "assumption" || remark.code === "depends on atomicity";
-  const known = listRemarks("worded", first).filter(({ code }) => code === remark.code);
+  const known = listRemarks("general", first).filter(({ code }) => code === remark.code);
   return !known.some(({ claims }) => isSaidOnce || claims.join() === remark.claims.join());
 }
 

@@ -2,7 +2,7 @@ import { withinStack } from "../../base/limits.js";
 import type { Span } from "../../base/source.js";
 import { lineAt } from "../../base/sources/locate.js";
 import type { StampRefusal, StampVariant } from "../../engine/language.js";
-import { listRemarks } from "../../engine/remark.js";
+import { listRemarks, subjectOf } from "../../engine/remark.js";
 import type { CheckResult, RenumberingAttempt } from "../../engine/result.js";
 import type { Attempts } from "./attempts.js";
 import { isOpen, joinClaims } from "./join.js";
@@ -49,8 +49,8 @@ function needsRecord({ cut, exact, status, walks }: CheckResult): boolean {
 }
 
 function listGrowing(result: CheckResult): readonly string[] {
-  return listRemarks("note", result).flatMap(({ code, isEarly, name }) =>
-    code === "variable grows" && !isEarly ? name : [],
+  return listRemarks("note", result).flatMap((note) =>
+    note.code === "variable grows" && !note.details?.isEarly ? subjectOf(note) : [],
   );
 }
 

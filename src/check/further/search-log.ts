@@ -1,6 +1,6 @@
 import type { Outline } from "../../engine/outline.js";
-import { listRemarks } from "../../engine/remark.js";
-import { fromReleased, type ReleasedCheck, toReleasedCheck } from "../../engine/remarks/released-fields.js";
+import { listRemarks, subjectOf } from "../../engine/remark.js";
+import { migrateResult, type StoredCheck } from "../../engine/remarks/migration.js";
 import type { CheckResult } from "../../engine/result.js";
 import { engineFactoryOf } from "../../languages.js";
 import type { Checkpoint, CheckpointWriter, EarlierSearch } from "../../search/packed/checkpoint.js";
@@ -54,7 +54,7 @@ export class SearchLog {
     const reason = "it is of another spec, or of other claims or limits";
     if (from.head.log.check !== this.#identify()) throw from.foreign?.(reason) ?? from.damaged(reason);
     for (const { name, result: stored, standstill = "unknown", isFinal } of from.head.log.earlier) {
-      const result = { ...fromReleased(stored as ReleasedCheck), standstill };
+      const result = { ...migrateResult(stored as StoredCheck), standstill };
       if (!trustsView(result)) this.#entries.set(name, { name, result, isFinal });
     }
   }
@@ -139,11 +139,11 @@ export class SearchLog {
 function trustsView(result: CheckResult): boolean {
   const view = listRemarks("finding", result).find((each) => each.code === "view assumed");
   if (view === undefined || !result.exact || result.gaps !== undefined) return false;
-  return !result.claims.some(({ within }) => "name" in view && within.includes(view.name));
+  return !result.claims.some(({ within }) => within.includes(subjectOf(view)));
 }
 
 function toEarlierSearch({ name, result, isFinal }: Entry): EarlierSearch {
-  return { name, result: toReleasedCheck(result), standstill: result.standstill, isFinal };
+  return { name, result: result, standstill: result.standstill, isFinal };
 }
 
 function withoutLog(from: Checkpoint): Checkpoint {

@@ -1,8 +1,8 @@
 import { cached } from "../../base/cached.js";
 import { isFairTo } from "../../engine/finding.js";
 import type { Outline } from "../../engine/outline.js";
-import { listRemarks, replaceRemarks } from "../../engine/remark.js";
-import type { CheckResult, Finding } from "../../engine/result.js";
+import { listRemarks, type Remark, replaceRemarks, subjectOf } from "../../engine/remark.js";
+import type { CheckResult } from "../../engine/result.js";
 import { checkClaims } from "../check-claims.js";
 import type { InternalOptions } from "../options.js";
 
@@ -35,9 +35,9 @@ export async function withoutTakenElsewhere(
   return replaceRemarks("finding", result, findings);
 }
 
-function untakenStepOf(finding: Finding): string | undefined {
+function untakenStepOf(finding: Remark): string | undefined {
   const isUntaken = finding.code === "step never taken" || finding.code === "label never reached";
-  return isUntaken ? finding.name : undefined;
+  return isUntaken ? subjectOf(finding) : undefined;
 }
 
 async function listTakenSteps(model: Outline | undefined, options: InternalOptions): Promise<readonly string[]> {

@@ -2,9 +2,9 @@ import { isStackOverflow } from "../../base/limits.js";
 import { present } from "../../base/present.js";
 import { type Datum, partsOf } from "../../engine/datum.js";
 import type { Engine } from "../../engine/engine.js";
-import type { CheckNote } from "../../engine/note.js";
+import { noteOn } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
-import { withoutRemarks } from "../../engine/remark.js";
+import { type Remark, subjectOf, withoutRemarks } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import type { SearchResult } from "../outcome/search-result.js";
@@ -54,19 +54,19 @@ const MAX_FACTOR = 5000;
 /** If only the first states were measured, a variable must have gained this many elements in them. */
 const EVIDENT_GAIN = 500;
 
-export function growingVariables<S>(engine: Engine<S>, search: SearchResult<S>, result: CheckResult): CheckNote[] {
+export function growingVariables<S>(engine: Engine<S>, search: SearchResult<S>, result: CheckResult): Remark[] {
   const { cut, exact } = result;
   if (cut === undefined || exact || cut.kind === "disk" || cut.kind === "max-depth") return [];
   return growthInSearch(engine, search);
 }
 
-export function growthInSearch<S>(engine: Engine<S>, search: SearchResult<S>): CheckNote[] {
+export function growthInSearch<S>(engine: Engine<S>, search: SearchResult<S>): Remark[] {
   const { depth } = search.counters;
   if (!languageOf(engine.model).unbounded?.(engine.model).length || depth <= MIN_RECORDS.elements) return [];
   const sample = search.sample(true).map((make) => () => engine.values(make()));
   const { parts, isComplete } = measureSample(engine, sample);
   return parts.flatMap(({ part, sizes }) => {
-    const notes = MEASURES.flatMap((measure): CheckNote[] => {
+    const notes = MEASURES.flatMap((measure): Remark[] => {
       const series = sizes.map((size) => size[measure]);
       const [first = 0, most] = [series[0], Math.max(...series)];
       if (!isComplete && (measure !== "elements" || most - first < EVIDENT_GAIN)) return [];
@@ -76,7 +76,7 @@ export function growthInSearch<S>(engine: Engine<S>, search: SearchResult<S>): C
       const isEarly = !isGrowing(series, EVIDENT_RECORDS[measure]);
       return [noteOnGrowth(part, members ?? series, members ? "members" : measure, { isEarly, source: "search" })];
     });
-    return notes.find(({ isEarly }) => !isEarly) ?? notes.slice(0, 1);
+    return notes.find(({ details }) => !details?.isEarly) ?? notes.slice(0, 1);
   });
 }
 
@@ -93,28 +93,29 @@ export function noteOnGrowth(
   series: readonly number[],
   unit: keyof typeof UNITS | "number" | "sum",
   { isEarly = false, source = "runs" }: { readonly isEarly?: boolean; readonly source?: keyof typeof SOURCES } = {},
-): CheckNote {
+): Remark {
   const { name, span, label } = part;
   const most = Math.max(...series);
   const amount = unit === "number" ? most : unit === "sum" ? `a sum of ${most}` : `${most} ${UNITS[unit]}`;
   const growth = `${label} keeps growing, and has reached ${amount} in ${SOURCES[source]}`;
   const message = isEarly ? `${growth}, as it may in a finite model` : growth;
-  const details = {
+  return noteOn("variable grows", {
+    ...{ name, span, message, amount: `${amount}` },
     gainsElements: unit === "members" || unit === "elements",
     ...(unit === "number" && { reached: most }),
-  };
-  const note = { code: "variable grows", name, span, message, details } as const;
-  return { ...note, ...(label !== name && { part: label }), ...(isEarly && { isEarly }) };
+    ...(label !== name && { part: label }),
+    ...(isEarly && { isEarly }),
+  });
 }
 
 /** Returns the `VariablePart.label` of a note on growth. */
-export function labelOf({ name, part }: CheckNote): string {
-  return part ?? name;
+export function labelOf(note: Remark): string {
+  return note.details?.part ?? subjectOf(note);
 }
 
 export interface RunGrowth {
   /** The notes on parts with a number that rises throughout the run. Mailboxes also fill up by chance. */
-  readonly rising: readonly CheckNote[];
+  readonly rising: readonly Remark[];
   /** The labels of the parts that never grow in the second half of the run. */
   readonly settled: readonly string[];
 }
@@ -128,7 +129,7 @@ export interface Gain {
 
 interface MeasuredRun extends RunGrowth {
   /** The notes on the collections that never shrink, and gain elements at a steady rate. */
-  readonly filling: readonly CheckNote[];
+  readonly filling: readonly Remark[];
   readonly gains: readonly Gain[];
   /** True if a number has risen that no guard limits. */
   readonly hasCounter: boolean;
@@ -139,8 +140,8 @@ interface MeasuredRun extends RunGrowth {
 /** @param sample makes the values of some states of a run. Its functions are called in order. */
 export function growthInRun<S>(engine: Engine<S>, sample: Sample): MeasuredRun {
   const { parts, isComplete } = measureSample(engine, sample);
-  const rising: CheckNote[] = [];
-  const filling: CheckNote[] = [];
+  const rising: Remark[] = [];
+  const filling: Remark[] = [];
   const settled: string[] = [];
   const gains: Gain[] = [];
   for (const { part, sizes } of parts) {

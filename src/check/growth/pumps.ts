@@ -2,7 +2,7 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { type Datum, partsOf } from "../../engine/datum.js";
 import type { Engine } from "../../engine/engine.js";
-import type { CheckNote } from "../../engine/note.js";
+import type { Remark } from "../../engine/remark.js";
 import { noteOnGrowth } from "./growth.js";
 import { ceilingOf } from "./limits.js";
 import { extentOf, isWithinGuard, listParts, type VariablePart, valuesOfPart } from "./parts.js";
@@ -22,7 +22,7 @@ type Run = readonly (readonly Datum[])[];
 type Tally = ReadonlyMap<string, number>;
 
 /** Returns the notes on the parts that these runs pump. Each run has successive states, from the initial one. */
-export function notePumps<S>(engine: Engine<S>, runs: readonly Run[]): readonly CheckNote[] {
+export function notePumps<S>(engine: Engine<S>, runs: readonly Run[]): readonly Remark[] {
   const parts = listParts(engine, runs[0]?.[0] ?? []);
   const peaksOf = (part: VariablePart) =>
     runs.map((run) => Math.max(...run.flatMap((state) => valuesOfPart(part, state).map(extentOf))));

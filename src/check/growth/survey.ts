@@ -3,8 +3,7 @@ import type { CompiledModel } from "../../engine/abi/abi.js";
 import { noNodes } from "../../engine/abi/stored-layout.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Engine } from "../../engine/engine.js";
-import type { CheckNote } from "../../engine/note.js";
-import { listRemarks, replaceRemarks } from "../../engine/remark.js";
+import { listRemarks, type Remark, replaceRemarks } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
 import { languageOf } from "../../languages.js";
@@ -72,8 +71,8 @@ export function* surveyRuns<S>(
   if (!languageOf(engine.model).unbounded?.(engine.model).length) return finite;
   const interpreted = new InterpretedWalker(engine.system);
   const values = valuesOfWalker(engine, interpreted, walker, compiled);
-  const risen: CheckNote[] = [];
-  const filling: CheckNote[] = [];
+  const risen: Remark[] = [];
+  const filling: Remark[] = [];
   const settled: string[] = [];
   const gains: Gain[] = [];
   const beginnings: (readonly Datum[])[][] = [];
@@ -125,7 +124,7 @@ export function* surveyRuns<S>(
     [...pumped, ...risen.filter((note) => !isChance(labelOf(note)))].map((note) => [labelOf(note), note]),
   );
   // With the greatest of all runs, a copy of a number does not exceed it.
-  const reachedBy = (note: CheckNote | undefined): number => note?.details?.reached ?? Infinity;
+  const reachedBy = (note: Remark | undefined): number => note?.details?.reached ?? Infinity;
   for (const note of risen) if (reachedBy(note) > reachedBy(rising.get(labelOf(note)))) rising.set(labelOf(note), note);
   for (const note of filling)
     if (isInMost(labelOf(note), filling.map(labelOf)) && !rising.has(labelOf(note))) rising.set(labelOf(note), note);
@@ -175,8 +174,15 @@ export function hasLongRuns(survey: Survey | undefined): boolean {
 /** Marks the notes on growth as early, for a result that no long runs have corrected. */
 export function withEarlyGrowth(result: CheckResult): CheckResult {
   const notes = listRemarks("note", result);
-  const marked = notes.map((note) => (note.code === "variable grows" ? { ...note, isEarly: true } : note));
+  const marked = notes.map((note) =>
+    note.code === "variable grows" ? { ...note, details: { ...note.details, isEarly: true } } : note,
+  );
   return replaceRemarks("note", result, marked);
+}
+
+function asEvident(note: Remark): Remark {
+  const { isEarly, ...details } = note.details ?? {};
+  return { ...note, details };
 }
 
 export function withSurvey(result: CheckResult, survey: Survey | undefined): CheckResult {
@@ -190,13 +196,13 @@ export function withSurvey(result: CheckResult, survey: Survey | undefined): Che
           ...withoutGrowth(result),
           ...(walks && !survey.mayRepeat && { walks: { ...walks, endWithin: survey.endWithin } }),
         };
-  const evident = notes.filter(({ code, isEarly }) => code === "variable grows" && !isEarly);
+  const evident = notes.filter(({ code, details }) => code === "variable grows" && !details?.isEarly);
   const added = survey.rising.filter((note) => !evident.map(labelOf).includes(labelOf(note)));
   const dropped = [...added.map(labelOf), ...(survey.depth >= MIN_LEAD * counts.depth ? survey.settled : [])];
   const kept = notes.filter((note) => note.code !== "variable grows" || !dropped.includes(labelOf(note)));
-  const shown = [...kept.filter(({ isEarly }) => !isEarly), ...added];
-  const early = kept.filter(({ isEarly }) => isEarly);
+  const shown = [...kept.filter(({ details }) => !details?.isEarly), ...added];
+  const early = kept.filter(({ details }) => details?.isEarly);
   // A slow counter beside a fast mailbox needs a bound too.
   const hasGrowth = shown.some(({ code }) => code === "variable grows");
-  return replaceRemarks("note", result, [...shown, ...(hasGrowth ? early.map(({ isEarly, ...note }) => note) : early)]);
+  return replaceRemarks("note", result, [...shown, ...(hasGrowth ? early.map(asEvident) : early)]);
 }

@@ -1,8 +1,8 @@
 import { limits } from "../../base/limits.js";
 import { present } from "../../base/present.js";
 import { FEW_ORDERS } from "../../engine/history.js";
-import type { CheckNote } from "../../engine/note.js";
-import { withRemarks } from "../../engine/remark.js";
+import { noteOn } from "../../engine/note.js";
+import { type Remark, withRemarks } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { withoutRemarksOnAllStates } from "../outcome/carry-remarks.js";
 import { statusOfClaims } from "../outcome/grant-holds.js";
@@ -26,11 +26,11 @@ export function withoutLimitOnOrders(result: CheckResult): CheckResult {
 export function withGrowthNotes(result: CheckResult, states: number): CheckResult {
   if (result.exact || result.cut?.kind === "cluster") return result;
   const open = result.claims.filter(({ linearizable, status }) => linearizable && status === "undecided");
-  const notes = open.map(({ name, span }): CheckNote => {
+  const notes = open.map(({ name, span }): Remark => {
     const message =
       `the spec alone has ${states.toLocaleString("en-US")} states, but ${name} also keeps its object for each ` +
       "possible order of calls; fewer calls, clients or values end the search, but may miss a bug";
-    return { code: "orders of calls grow", name, message, span: present(span) };
+    return noteOn("orders of calls grow", { name, message, span: present(span) });
   });
   return withRemarks(result, notes);
 }

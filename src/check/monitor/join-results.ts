@@ -1,9 +1,9 @@
 import { present } from "../../base/present.js";
-import { IDLE_STEPS } from "../../engine/finding.js";
+import { emptiedClaimOf, IDLE_STEPS } from "../../engine/finding.js";
 import { PENDING } from "../../engine/history.js";
-import { NO_PLACE } from "../../engine/note.js";
+import { NO_PLACE, noteOn } from "../../engine/note.js";
 import type { ClaimOutline } from "../../engine/outline.js";
-import { type AnyRemark, isOfForm, listRemarks, needsAllStates, withRemarks } from "../../engine/remark.js";
+import { isInGroup, listRemarks, needsAllStates, type Remark, withRemarks } from "../../engine/remark.js";
 import { joinRemarks } from "../../engine/remarks/join.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { locationOf } from "../../search/verdicts.js";
@@ -31,19 +31,20 @@ export function joinResults(first: CheckResult, later: CheckResult): CheckResult
   const isOpen = claims.some((claim) => claim.status === "undecided" && later.claims.includes(claim));
   const isChecked = (name: string): boolean => checked.some((each) => each.name === name);
   /** True if the later search decides the remark, provided that it is complete. */
-  const isOfLater = (remark: AnyRemark): boolean => {
-    if ("claim" in remark) return isChecked(remark.claim);
-    if (isOfForm("worded", remark) && remark.claims.length > 0) return remark.claims.every(isChecked);
-    return isPlain && (!isOfForm("finding", remark) || IDLE_STEPS.includes(remark.code));
+  const isOfLater = (remark: Remark): boolean => {
+    const emptied = emptiedClaimOf(remark);
+    if (emptied !== undefined) return isChecked(emptied);
+    if (isInGroup("general", remark) && remark.claims.length > 0) return remark.claims.every(isChecked);
+    return isPlain && (!isInGroup("finding", remark) || IDLE_STEPS.includes(remark.code));
   };
   const added = later.remarks.filter((remark) => {
-    if (isOfForm("worded", remark)) return !needsAllStates(remark) || isOfLater(remark);
-    if (isOfForm("finding", remark)) return isPlain || isOfLater(remark);
-    return isPlain && (later.exact || (isOpen && isOfForm("note", remark)));
+    if (isInGroup("general", remark)) return !needsAllStates(remark) || isOfLater(remark);
+    if (isInGroup("finding", remark)) return isPlain || isOfLater(remark);
+    return isPlain && (later.exact || (isOpen && isInGroup("note", remark)));
   });
-  const hasAssumption = added.some((remark) => isOfForm("assumption", remark));
+  const hasAssumption = added.some((remark) => isInGroup("assumption", remark));
   const kept = first.remarks.filter((remark) =>
-    isOfForm("assumption", remark) ? !hasAssumption : !(later.exact && needsAllStates(remark) && isOfLater(remark)),
+    isInGroup("assumption", remark) ? !hasAssumption : !(later.exact && needsAllStates(remark) && isOfLater(remark)),
   );
   // The findings of the later search come first.
   const leading = listRemarks("finding", { remarks: added });
@@ -74,7 +75,7 @@ export function withBoundNoted(result: CheckResult): CheckResult {
   if (!result.exact || !isCutBy(PENDING, result)) return result;
   const message =
     "the search for deadlocks and errors beyond `pending` did not finish: check only the claim `deadlock`";
-  return withRemarks(result, [{ code: "beyond pending undecided", name: "deadlock", message, span: NO_PLACE }]);
+  return withRemarks(result, [noteOn("beyond pending undecided", { name: "deadlock", message, span: NO_PLACE })]);
 }
 
 function isCutBy(constraint: string, { constraints }: CheckResult): boolean {

@@ -1,5 +1,5 @@
-import type { CheckNote } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
+import type { Remark } from "../../engine/remark.js";
 import type { Bounded, CheckResult } from "../../engine/result.js";
 import type { Signal } from "../../engine/time-slices.js";
 import type { Checkpoint, CheckpointWriter } from "../../search/packed/checkpoint.js";
@@ -66,7 +66,7 @@ export interface Listeners {
   /** Called if the states of `from` cannot be used, so that the search starts again. `reason` is a clause. */
   readonly onRestart?: ((reason: string) => void) | undefined;
   /** Called as soon as the check loses speed, workers or the disk. */
-  readonly onSlowdown?: ((note: CheckNote, model: Outline) => void) | undefined;
+  readonly onSlowdown?: ((note: Remark, model: Outline) => void) | undefined;
   /** Called in the pauses of a long search. The result has only the notes on growth, and failures of random runs. */
   readonly onInterim?: ((interim: CheckResult, model: Outline) => void) | undefined;
   /** Called with the failures that other searches have found, if the first one goes on after them. */

@@ -1,8 +1,9 @@
 /* Carries remarks from the result of one search into that of the whole check. */
 
+import { emptiedClaimOf } from "../../engine/finding.js";
 import { NO_PLACE } from "../../engine/note.js";
 import {
-  isOfForm,
+  isInGroup,
   listRemarks,
   needsAllStates,
   type Remark,
@@ -12,20 +13,23 @@ import {
   withoutRemarks,
 } from "../../engine/remark.js";
 import { joinRemarks } from "../../engine/remarks/join.js";
-import type { CheckResult, Finding } from "../../engine/result.js";
+import type { CheckResult } from "../../engine/result.js";
 
 function mapRemarks(result: CheckResult, map: (remark: Remark) => Remark | readonly Remark[]): CheckResult {
-  return replaceRemarks("worded", result, listRemarks("worded", result).flatMap(map));
+  return replaceRemarks("general", result, listRemarks("general", result).flatMap(map));
 }
 
 /** For a search that turns out to have missed states. */
 export function withoutRemarksOnAllStates(result: CheckResult): CheckResult {
-  return withoutRemarks(result, (each) => needsAllStates(each) || isOfForm("finding", each) || isOfForm("note", each));
+  return withoutRemarks(
+    result,
+    (each) => needsAllStates(each) || isInGroup("finding", each) || isInGroup("note", each),
+  );
 }
 
 /** Removes the name of a claim that the spec does not have, and the remarks on it alone. */
 export function withoutRemarksOn(claim: string, result: CheckResult): CheckResult {
-  const others = withoutRemarks(result, (each) => "claim" in each && each.claim === claim);
+  const others = withoutRemarks(result, (each) => emptiedClaimOf(each) === claim);
   return mapRemarks(others, (remark) => {
     const claims = remark.claims.filter((name) => name !== claim);
     return claims.length === 0 && remark.claims.length > 0 ? [] : { ...remark, claims };
@@ -43,7 +47,7 @@ export function mapEvidence(result: CheckResult, map: (evidence: RemarkEvidence)
 /** Adds the remarks that only another version of the spec has. Its places and traces do not fit this text. */
 export function withRemarksOfOther(result: CheckResult, other: CheckResult, version: string): CheckResult {
   const isKnown = ({ code, claims }: Remark): boolean =>
-    listRemarks("worded", result).some(
+    listRemarks("general", result).some(
       (each) => each.code === code && claims.every((name) => each.claims.includes(name)),
     );
   const restate = ({ code, level, claims, message }: Remark): Remark => ({
@@ -54,7 +58,7 @@ export function withRemarksOfOther(result: CheckResult, other: CheckResult, vers
     message: `in the ${version}, ${message}`,
   });
   const remarks = [
-    ...listRemarks("worded", other).filter((each) => !isKnown(each)),
+    ...listRemarks("general", other).filter((each) => !isKnown(each)),
     ...remarksOnFindings(result, other),
   ];
   return { ...result, remarks: joinRemarks(result.remarks, remarks.map(restate)) };
@@ -64,9 +68,9 @@ export function withRemarksOfOther(result: CheckResult, other: CheckResult, vers
 function remarksOnFindings(result: CheckResult, other: CheckResult): Remark[] {
   if (result.status !== "holds") return [];
   const liveness = other.claims.filter(({ kind, status }) => kind === "property" && status.startsWith("holds"));
-  const claimsOf = (finding: Finding): string[] => {
+  const claimsOf = (finding: Remark): string[] | string => {
     if (finding.code === "no fair behaviour") return liveness.map(({ name }) => name);
-    return "claim" in finding ? [finding.claim] : [];
+    return emptiedClaimOf(finding) ?? [];
   };
   const doubted = listRemarks("finding", result).flatMap(claimsOf);
   const names = new Set(

@@ -1,13 +1,5 @@
 import { NO_PLACE } from "../../engine/note.js";
-import {
-  type Caveat,
-  hasRemark,
-  listRemarks,
-  type RemarkDetails,
-  remarkOn,
-  remarkOnStack,
-  withRemarks,
-} from "../../engine/remark.js";
+import { hasRemark, listRemarks, type Remark, type RemarkDetails, remarkOn, withRemarks } from "../../engine/remark.js";
 import type { CheckResult, Cut } from "../../engine/result.js";
 
 /* A limit can end a later search of a check, although the result has no `cut`. */
@@ -20,9 +12,9 @@ export function isUnfinished(result: CheckResult): boolean {
 /** True if the same check may get further with more time or room. */
 export function isResumable(result: CheckResult): boolean {
   if (result.cut !== undefined) return !isAtCount(result.cut);
-  const isOpen = ({ undecided, isStopped }: Caveat) => (undecided?.cut ? !isAtCount(undecided.cut) : isStopped);
+  const isOpen = ({ details }: Remark) => (details?.cut ? !isAtCount(details.cut) : details?.isStopped);
   // The search for a label at a call has that remark if more time or room would help.
-  const crashes = listRemarks("caveat", result).filter(({ code }) => code !== "label at a call");
+  const crashes = listRemarks("caveat", result).filter(({ code }) => code !== "hidden race undecided");
   return hasRemark(result, "variant unfinished") || crashes.some(isOpen);
 }
 
@@ -37,6 +29,14 @@ function isAtCount({ kind }: Cut): boolean {
 
 export function listUnrefuted({ claims }: CheckResult): string[] {
   return claims.filter(({ status }) => status !== "fails" && status !== "not selected").map(({ name }) => name);
+}
+
+/** Stands for the remarks of an analysis that has exhausted the stack. */
+export function remarkOnStack(claims: readonly string[]): Remark {
+  const message =
+    "the stack of this thread is too small to find all findings on the claims that did not fail: " +
+    "use `everystep check`, or nest the spec less deeply";
+  return remarkOn("stack too small", { claims, span: NO_PLACE, message });
 }
 
 export function withSmallStack(result: CheckResult): CheckResult {

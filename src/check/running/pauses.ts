@@ -1,6 +1,6 @@
 import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
-import type { CheckNote } from "../../engine/note.js";
+import type { Remark } from "../../engine/remark.js";
 import type { CheckResult, Counts } from "../../engine/result.js";
 import type { SearchLog } from "../further/search-log.js";
 import type { Role } from "../options/role.js";
@@ -41,7 +41,7 @@ export interface PausedSearch extends SearchSize {
   /** Writes a checkpoint now, if the check has any. */
   save(): void;
   /** Returns the notes on the variables that grow. */
-  findGrowth(): readonly CheckNote[];
+  findGrowth(): readonly Remark[];
   /** Returns functions that make the values of some states, in the order of their depth. */
   sample(): readonly (() => readonly Datum[])[];
 }

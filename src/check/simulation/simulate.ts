@@ -2,9 +2,8 @@ import type { ClaimKind } from "../../base/claims.js";
 import { present } from "../../base/present.js";
 import { asUnsupported, type Unsupported } from "../../engine/abi/unsupported.js";
 import type { EngineFactory } from "../../engine/engine.js";
-import type { CheckNote } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
-import { withRemarks } from "../../engine/remark.js";
+import { type Remark, withRemarks } from "../../engine/remark.js";
 import type { SimulationResult } from "../../engine/simulation-result.js";
 import { inTimeSlices, type Signal, type TimeSliced } from "../../engine/time-slices.js";
 import { engineFactoryOf, languageOf } from "../../languages.js";
@@ -75,7 +74,7 @@ interface InternalOptions extends SimulateOptions {
   /** Called before each counterexample is described, with a result that has no trace. */
   readonly onFailure?: ((untraced: SimulationResult) => void) | undefined;
   /** As for `check`. */
-  readonly onSlowdown?: (note: CheckNote, model: Outline) => void;
+  readonly onSlowdown?: (note: Remark, model: Outline) => void;
 }
 
 /** No policy is best for every bug, and a calm run takes less time than the others. */

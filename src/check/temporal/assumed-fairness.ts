@@ -1,6 +1,7 @@
 import type { Source } from "../../base/source.js";
+import { findingOn } from "../../engine/finding.js";
+import type { Remark } from "../../engine/remark.js";
 import type { Gap } from "../../engine/remarks/gap.js";
-import type { Finding } from "../../engine/result.js";
 import type { Assumptions, Property } from "../../engine/temporal.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../../engine/time-slices.js";
 import { FaultAt } from "../../engine/transition-system.js";
@@ -56,7 +57,7 @@ function* evaluateEagerAtoms(graph: Graph, { eager }: Assumptions, truths: Predi
  * Finds fairness that is never enabled, and assumptions that no behaviour satisfies, if `assumedOn` has evaluated any.
  * `hasAllBehaviours`: false if some continue outside a constraint.
  */
-export function* findFairnessProblems(graph: Graph, hasAllBehaviours: boolean, source: Source): TimeSliced<Finding[]> {
+export function* findFairnessProblems(graph: Graph, hasAllBehaviours: boolean, source: Source): TimeSliced<Remark[]> {
   const behaviours = ofGraphs.get(graph);
   const [first] = behaviours?.assumptions.conjuncts ?? [];
   if (behaviours === undefined || first === undefined) return [];
@@ -64,11 +65,11 @@ export function* findFairnessProblems(graph: Graph, hasAllBehaviours: boolean, s
   const idle = new Map(spans.map((span) => [span.start, span]));
   for (const [group, { start }] of spans.entries()) if (behaviours.isEverEnabled(group)) idle.delete(start);
   const findings = [...idle.values()].map(
-    (span): Finding => ({ code: "fair to nothing", name: source.slice(span), span }),
+    (span): Remark => findingOn("fair to nothing", { name: source.slice(span), span }),
   );
   const suspect = spans.find((_, group) => behaviours.isEverEnabled(group) && !behaviours.isEverTaken(group));
   if (hasAllBehaviours && (yield* hasNoFairBehaviour(graph)))
-    findings.push({ code: "no fair behaviour", name: behaviours.assumptions.name, span: suspect ?? first.span });
+    findings.push(findingOn("no fair behaviour", { name: behaviours.assumptions.name, span: suspect ?? first.span }));
   return findings;
 }
 

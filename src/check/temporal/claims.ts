@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
 import type { ClaimOutline } from "../../engine/outline.js";
-import type { AnyRemark } from "../../engine/remark.js";
+import type { Remark } from "../../engine/remark.js";
 import type { Gap } from "../../engine/remarks/gap.js";
 import type { FaultResult } from "../../engine/result.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
@@ -26,7 +26,7 @@ import { refinementChecks } from "./refinement.js";
 export interface TemporalOutcomes {
   readonly outcomes: ReadonlyMap<number, Outcome>;
   readonly faults: readonly FaultResult[];
-  readonly remarks: readonly AnyRemark[];
+  readonly remarks: readonly Remark[];
   /** Those that only the graph shows. */
   readonly gaps?: readonly Gap[] | undefined;
   /** A claim whose evaluation may fail in some state of an orbit. Then the search has to visit every state. */
@@ -70,7 +70,7 @@ export class TemporalClaims<S> implements Work {
   #inconclusive: number | undefined;
   readonly #outcomes = new Map<number, Outcome>();
   readonly #faults: FaultResult[] = [];
-  readonly #remarks: AnyRemark[] = [];
+  readonly #remarks: Remark[] = [];
   readonly #search: SearchResult<S>;
   /** The claims that no fair behaviour of the graph violates. */
   readonly #unrefuted: number[] = [];

@@ -1,13 +1,11 @@
 import type { Diagnostic, DiagnosticRelatedInformation } from "vscode-languageserver/node";
 import type { Span } from "../../base/source.js";
-import { assumedBy } from "../../engine/assumed.js";
+import { assumedBy, describeAssumed } from "../../engine/assumed.js";
 import { asLabelStep } from "../../engine/label-step.js";
 import type { Outline } from "../../engine/outline.js";
 import { replaceRemarks } from "../../engine/remark.js";
-import { toReleasedCheck } from "../../engine/remarks/released-fields.js";
 import type { CheckResult } from "../../engine/result.js";
 import { compareExpectations, type Trace, type TraceStep } from "../../index.js";
-import { describeAssumed } from "../../report/advice/assumed.js";
 import { formatBlocked } from "../../report/blocked-steps.js";
 import { formatClaimName, formatOutcome } from "../../report/claims.js";
 import { formatPartLines } from "../../report/explain-violation.js";
@@ -63,7 +61,7 @@ export function reportOf(
     text: textOf(result, hasPassed, warnings),
     diagnostics: [...report.faults(), ...report.claims(), ...mismatches, ...report.remarks()],
     document: JSON.parse(formatJson(result, model.source, undefined, warnings)),
-    ...(!isCancelled && { result: toReleasedCheck(result) }),
+    ...(!isCancelled && { result: result }),
     trace: firstTrace(result, model),
     spec,
   };
@@ -83,7 +81,7 @@ function textOf(result: CheckResult, hasPassed: boolean, warnings: readonly Warn
   const expected = hasPassed && result.status === "fails" ? ", as expected" : "";
   const unexpected = !hasPassed && result.status === "holds" ? ", but not as the model expects" : "";
   const effort = `${pluralize(shownCountsOf(result).states, "state")} in ${formatDuration(result.seconds)}`;
-  const assumed = describeAssumed(assumedBy(result)).map(([assumption]) => assumption.replace(/\.$/, ""));
+  const assumed = describeAssumed(assumedBy(result)).map(([assumption]) => sanitize(assumption).replace(/\.$/, ""));
   return `${sign} ${[`${verdict}${expected}${unexpected}`, ...caveats, ...assumed].join(". ")} — ${effort}`;
 }
 

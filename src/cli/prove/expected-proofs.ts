@@ -1,5 +1,6 @@
+import { emptiedClaimOf } from "../../engine/finding.js";
 import type { Outline } from "../../engine/outline.js";
-import { type AnyRemark, withoutRemarks } from "../../engine/remark.js";
+import { type Remark, withoutRemarks } from "../../engine/remark.js";
 import { SpecError } from "../../node/check-file.js";
 import type { FileCompilation } from "../../node/compile-file.js";
 import type { SerialProofOptions } from "../../node/prove-in-thread.js";
@@ -81,6 +82,6 @@ function withoutSearched(result: ProofResult, model: Outline | undefined): Proof
   const { smallSearch } = result;
   if (smallSearch === undefined) return result;
   const searched = model?.chosen?.expectations.flatMap((each) => (each.kind === "holds" ? each.claim : [])) ?? [];
-  const isSearched = (each: AnyRemark): boolean => "claim" in each && searched.includes(each.claim);
+  const isSearched = (each: Remark): boolean => searched.some((name) => name === emptiedClaimOf(each));
   return { ...result, smallSearch: withoutRemarks(smallSearch, isSearched) };
 }

@@ -5,7 +5,8 @@ import type { CheckResult, Counts, FaultResult } from "../../engine/result.js";
 import { checkWithin } from "../../node/check-within.js";
 import { defaultMemory } from "../../node/free-memory.js";
 import { reclaimMemory } from "../../node/heap-watch.js";
-import { formatFinding, formatSlowdown } from "../../report/findings.js";
+import { formatSlowdown } from "../../report/findings.js";
+import { sanitize } from "../../report/printable-text.js";
 import { plain } from "../../report/style.js";
 import { listCaveats, UNMEMOISED } from "../../report/verdict.js";
 import { Interrupt } from "../supervisor/interrupt.js";
@@ -62,7 +63,7 @@ export async function runSearch(job: Job): Promise<number | undefined> {
     out.note(codes.checkingTemporal, `Checking temporal properties ${text}`);
   }
   for (const finding of listRemarks("finding", result)) {
-    const text = `${formatFinding(finding)}\n${formatLocation(model.source, finding.span)}`;
+    const text = `${sanitize(finding.message)}\n${formatLocation(model.source, finding.span)}`;
     if (finding.code === "update outside domain" || finding.code === "no fair behaviour") out.warning(text);
     if (finding.code === "class not used") out.caution(text);
   }

@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
 import { isGranted } from "../../check/outcome/grant-holds.js";
 import { NO_PLACE } from "../../engine/note.js";
-import { type DetailedRemark, type Remark, type RemarkEvidence, remarkOn, withRemarks } from "../../engine/remark.js";
+import { type Remark, type RemarkEvidence, remarkOn, withRemarks } from "../../engine/remark.js";
 import type { Doubt, Question, QuestionContext } from "../../engine/remarks/doubt.js";
 import type { CheckResult, TraceStep } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
@@ -108,7 +108,7 @@ async function proposeModel(
   { race, steps }: Cause,
   variants: SplitVariants,
   search: RaceSearch,
-): Promise<Pick<DetailedRemark, "evidence" | "repair" | "details">> {
+): Promise<Pick<Remark, "evidence" | "repair" | "details">> {
   let machine: MachineModel | undefined;
   let chosen = steps;
   /** `test` continues after the race, so a model that expects the race must also expect its deadlock. */

@@ -1,17 +1,10 @@
 import { editsOf, type JoinedCode, placeOf } from "../../base/joined-code.js";
 import { present } from "../../base/present.js";
-import type { CheckNote } from "../../engine/note.js";
-import {
-  type AnyRemark,
-  hasRemark,
-  isOfForm,
-  listRemarks,
-  type Remark,
-  remarkOn,
-  withRemarks,
-} from "../../engine/remark.js";
+import { noteOn } from "../../engine/note.js";
+import { hasRemark, type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
+import { remarksOnCaveat } from "../../engine/remarks/caveat.js";
 import type { Amendment, CheckVariant, Doubt, Question } from "../../engine/remarks/doubt.js";
-import type { CheckResult, ClaimResult, Finding } from "../../engine/result.js";
+import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
 import { DEADLOCK, listAskedClaims, withoutOpenRemarks } from "../shared/claims.js";
 import { type FailsWith, withoutNeedlessLabels } from "../shared/needed-labels.js";
@@ -30,7 +23,7 @@ interface CallQuestion {
 }
 
 /** What a result gains. It is empty if the claims also hold with the labels. */
-type CallAnswer = readonly AnyRemark[];
+type CallAnswer = readonly Remark[];
 
 export const calls: Doubt<Model> = {
   questions: listCallQuestions,
@@ -38,8 +31,8 @@ export const calls: Doubt<Model> = {
   inProof: {
     needsCheck: (model, proved) => callQuestionOf(model, [...proved.map(({ name }) => name), DEADLOCK]) !== undefined,
     afterCheck(result, model, unrefuted) {
-      const caveat = listRemarks("caveat", result).find(({ code }) => code === "label at a call");
-      if (caveat !== undefined) return caveat.undecided ? withoutOpenRemarks(result) : result;
+      if (hasRemark(result, "hidden race undecided")) return withoutOpenRemarks(result);
+      if (hasRemark(result, "hidden race")) return result;
       const question = result.exact ? undefined : callQuestionOf(model, unrefuted);
       return question ? withRemarks(result, unanswered(question, "that search was cut off")) : result;
     },
@@ -52,24 +45,19 @@ function listCallQuestions(first: CheckResult, model: Model): Question[] {
   const add =
     (answer: CallAnswer): Amendment =>
     (result) =>
-      withRemarks(result, first.exact ? answer : withOnlyFailures(answer));
+      withRemarks(result, first.exact ? answer : answer.filter(({ code }) => code !== "hidden race undecided"));
   return [
     {
       name: "labels",
       doubt: {
         search: "the search for races at calls",
         claims: question.claims,
-        details: { caveat: "label at a call" },
+        details: { caveat: "hidden race" },
       },
       leaveOpen: (reason) => add(unanswered(question, reason)),
       answer: async (check) => add(await findCallCaveat(question, check)),
     },
   ];
-}
-
-function withOnlyFailures(remarks: CallAnswer): CallAnswer {
-  if (!hasRemark({ remarks }, "hidden race")) return remarks.filter((each) => !isOfForm("caveat", each));
-  return remarks.map((each) => (isOfForm("caveat", each) ? { ...each, undecided: undefined } : each));
 }
 
 /** Returns undefined if none of the claims reads what such code assigns. */
@@ -97,7 +85,8 @@ async function findCallCaveat(question: CallQuestion, check: CheckVariant): Prom
     return true;
   };
   const needed = broken.length === 0 ? joined : await withoutNeedlessLabels(joined, Infinity, check, failsWith);
-  const notes = first.outdated.map((name) => noteOnOutdated(name, question));
+  const untraced = first.outdated.filter((name) => !first.suspected.some((claim) => claim.name === name));
+  const notes = untraced.map((name) => noteOnOutdated(name, question));
   const suspected = first.suspected.map((claim) => remarkOnSuspected(claim, question));
   return [...answerOf({ ...question, joined: needed }, trial), ...notes, ...suspected];
 }
@@ -108,14 +97,15 @@ function answerOf({ model, joined }: CallQuestion, { claims, faults, broken, und
   const repair = { advice: `To check that, change the spec ${changes.join(" Also ")}`, edits: editsOf(joined) };
   const named = broken.filter((name) => name !== DEADLOCK).join(" and ");
   const harm = `which hides ${named === "" ? "a failure" : `a violation of ${named}`}`;
-  const findings = joined.map(({ variable, span }): Finding => {
+  const assignments = joined.map(({ variable, span }) => {
     const message = `this assignment to \`${variable}\` has no step of its own, ${harm}`;
-    return { code: "hidden race", name: variable, message, hiddenFrom: broken, span };
+    return { span, message };
   });
-  return [{ code: "label at a call", claims, faults, undecided, repair }, ...(broken.length === 0 ? [] : findings)];
+  const race = broken.length === 0 ? undefined : { claims: broken, assignments };
+  return remarksOnCaveat({ code: "hidden race", claims, faults, undecided, repair, race });
 }
 
-function noteOnOutdated(name: string, { model, joined }: CallQuestion): CheckNote {
+function noteOnOutdated(name: string, { model, joined }: CallQuestion): Remark {
   const places = joined
     .filter(({ readers }) => readers.includes(name))
     .map((each) => placeOf(each.place, model.source));
@@ -123,7 +113,7 @@ function noteOnOutdated(name: string, { model, joined }: CallQuestion): CheckNot
   const excuse = "perhaps only because an `at` or the fairness does not provide for that step";
   const message = `${subject} would fail with a label ${places.join(" and ")}, ${excuse}`;
   const { span } = model.claims.find((each) => each.name === name) ?? present(joined[0]);
-  return { code: "possible hidden race", name, message, span };
+  return noteOn("possible hidden race", { name, message, span });
 }
 
 function remarkOnSuspected(claim: ClaimResult, question: CallQuestion): Remark {

@@ -1,13 +1,8 @@
 import type { Words } from "../../engine/remarks/words.js";
 
 export const calls: Words = {
-  "label at a call": {
+  "hidden race": {
     button: "Add the label",
-    caveat: {
-      premise: "with one more label at a call",
-      sentence: (harm) => `One more label at a call would ${harm}.`,
-      question: (harm) => `one more label at a call would ${harm}`,
-      rule: () => "Only labels end steps: a call and its return do not. With the proposed label",
-    },
+    rule: () => "Only labels end steps: a call and its return do not. With the proposed label",
   },
 };

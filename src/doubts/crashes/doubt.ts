@@ -1,6 +1,6 @@
 import { isGranted } from "../../check/outcome/grant-holds.js";
-import type { CrashCaveatKind } from "../../engine/crash-caveat.js";
-import { type Caveat, withRemarks } from "../../engine/remark.js";
+import { withRemarks } from "../../engine/remark.js";
+import { type Caveat, type CrashCaveatCode, remarksOnCaveat } from "../../engine/remarks/caveat.js";
 import type { Amendment, Doubt, Question } from "../../engine/remarks/doubt.js";
 import type { CheckResult, ClaimResult, FaultResult } from "../../engine/result.js";
 import { locationOf } from "../../search/verdicts.js";
@@ -14,7 +14,7 @@ import { type CrashVariant, crashVariant } from "./variants.js";
  */
 
 /** The claims that each kind of caveat can be about. */
-const SUBJECTS: readonly (readonly [CrashCaveatKind, (claim: ClaimResult) => boolean])[] = [
+const SUBJECTS: readonly (readonly [CrashCaveatCode, (claim: ClaimResult) => boolean])[] = [
   ["crash at done", ({ kind }) => kind !== "reachable"],
   ["possible only by crash", ({ kind }) => kind === "always possible"],
   ["reachable only by crash", (claim) => claim.kind === "reachable" && stepsOf(claim).some(({ isCrash }) => isCrash)],
@@ -38,7 +38,7 @@ function listCrashQuestions(result: CheckResult, model: Model): Question[] {
 function add(caveat: Caveat | undefined): Amendment {
   return (result) => {
     if (caveat === undefined || (!result.exact && caveat.claims.length + caveat.faults.length === 0)) return result;
-    return withRemarks(result, [result.exact ? caveat : { ...caveat, undecided: undefined }]);
+    return withRemarks(result, remarksOnCaveat(result.exact ? caveat : { ...caveat, undecided: undefined }));
   };
 }
 
@@ -54,7 +54,7 @@ function listQuestions(result: CheckResult, model: Model): CrashQuestion[] {
 }
 
 interface CrashQuestion {
-  readonly kind: CrashCaveatKind;
+  readonly kind: CrashCaveatCode;
   readonly variant: CrashVariant;
   /** The names of claims that hold in the model itself. */
   readonly claims: readonly string[];

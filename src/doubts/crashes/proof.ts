@@ -2,7 +2,7 @@ import { present } from "../../base/present.js";
 import type { Source, Span } from "../../base/source.js";
 import { type CrashEdit, spanBefore } from "../../engine/crash-caveat.js";
 import { expressionText } from "../../engine/datum-text.js";
-import type { Caveat } from "../../engine/remark.js";
+import type { Caveat } from "../../engine/remarks/caveat.js";
 import type { ClaimResult, FaultResult } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
 import type {

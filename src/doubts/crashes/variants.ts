@@ -1,5 +1,6 @@
-import type { CrashCaveatKind, CrashRepair } from "../../engine/crash-caveat.js";
+import type { CrashRepair } from "../../engine/crash-caveat.js";
 import type { Outline } from "../../engine/outline.js";
+import type { CrashCaveatCode } from "../../engine/remarks/caveat.js";
 import type { ClaimResult, TraceStep } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
@@ -20,7 +21,7 @@ export interface CrashVariant {
 }
 
 /** For a model with crashes, returns one in which the claims with such a caveat fail; undefined if none can. */
-export function crashVariant(model: Model, kind: CrashCaveatKind): CrashVariant | undefined {
+export function crashVariant(model: Model, kind: CrashCaveatCode): CrashVariant | undefined {
   switch (kind) {
     case "crash at done":
       return withCrashAtDone(model);

@@ -1,17 +1,18 @@
 import { isRefinement } from "../../base/claims.js";
 import { joinCode } from "../../base/diagnostic.js";
 import { isTautologyClaim } from "../../check/temporal/properties.js";
-import type { CheckNote } from "../../engine/note.js";
+import { emptiedClaimOf, findingOn } from "../../engine/finding.js";
+import { noteOn } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
-import { listRemarks, withRemarks } from "../../engine/remark.js";
+import { listRemarks, type Remark, withRemarks } from "../../engine/remark.js";
 import type { Searched } from "../../engine/remarks/doubt.js";
-import type { CheckResult, Finding } from "../../engine/result.js";
+import type { CheckResult } from "../../engine/result.js";
 import { findBareConjuncts, type PropertyPart } from "./bare-conjuncts.js";
 
 /** Returns the claims, and the parts of claims, that a complete search has not put to the test. */
-export function findEmptyClaims(result: CheckResult, search: Searched, vacuous: readonly Finding[] = []): Finding[] {
-  const vacuousClaims = new Set(vacuous.map((finding) => ("claim" in finding ? finding.claim : "")));
-  const always = findTautologies(result, search).filter(({ claim }) => !vacuousClaims.has(claim));
+export function findEmptyClaims(result: CheckResult, search: Searched, vacuous: readonly Remark[] = []): Remark[] {
+  const vacuousClaims = new Set(vacuous.map(emptiedClaimOf));
+  const always = findTautologies(result, search).filter((each) => !vacuousClaims.has(emptiedClaimOf(each)));
   return [...vacuous, ...always, ...listRemarks("finding", { remarks: search.ofGraph })];
 }
 
@@ -30,7 +31,7 @@ export interface ClaimTexts {
 export function withShallowClaims(result: CheckResult, { model, ofGraph }: Searched, texts: ClaimTexts): CheckResult {
   const omitted = result.claims.filter(({ status }) => status === "fails" || status === "not selected");
   // A premise may be true in an initial state that the search has not listed.
-  const late = result.exact || result.counts.depth > 1 ? listRemarks("worded", { remarks: ofGraph }) : [];
+  const late = result.exact || result.counts.depth > 1 ? listRemarks("general", { remarks: ofGraph }) : [];
   const bare = findBareConjuncts(model, omitted, texts.partsOf);
   return withRemarks(result, [...bare, ...late, ...findFrozenClaims(model, result, texts)]);
 }
@@ -40,24 +41,22 @@ function findFrozenClaims(
   model: Outline,
   { claims: [, ...claims], remarks }: CheckResult,
   texts: ClaimTexts,
-): CheckNote[] {
+): Remark[] {
   const isPassed = (index: number): boolean => ["holds", "holds within"].includes(claims[index]?.status ?? "");
   if (![...claims.keys()].some(isPassed)) return [];
   const reads = texts.frozenReads();
-  const reported = new Set(remarks.flatMap((finding) => ("claim" in finding ? finding.claim : [])));
+  const reported = new Set(remarks.map(emptiedClaimOf));
   return model.claims.flatMap(({ kind, name, span }, index) => {
     const variables = reads[index] ?? [];
     if (variables.length === 0 || kind === "reachable" || !isPassed(index) || reported.has(name)) return [];
     reported.add(name);
     const message = `${name} reads only ${joinCode(variables)}, to which no step assigns another value`;
-    return { code: "unchanged variables", name, message, span };
+    return noteOn("unchanged variables", { name, message, span });
   });
 }
 
-type Tautology = Extract<Finding, { code: "true of every behaviour" }>;
-
 /** Finds tautologies among claims about states and steps. checkProperty finds those among properties. */
-function findTautologies({ claims }: CheckResult, { engine, undecided }: Searched): Tautology[] {
+function findTautologies({ claims }: CheckResult, { engine, undecided }: Searched): Remark[] {
   const { model, invariants, stepInvariants } = engine;
   const passed = model.claims.flatMap(({ kind, predicate, name }, claim) => {
     const isSearched = invariants.includes(claim) || stepInvariants.includes(claim);
@@ -67,8 +66,7 @@ function findTautologies({ claims }: CheckResult, { engine, undecided }: Searche
   });
   if (passed.length === 0) return [];
   const semantics = engine.temporal();
-  return passed.flatMap(({ claim, name, span }): Tautology[] => {
-    const text = model.source.slice(span);
-    return isTautologyClaim(claim, semantics) ? [{ code: "true of every behaviour", claim: name, text, span }] : [];
-  });
+  return passed
+    .filter(({ claim }) => isTautologyClaim(claim, semantics))
+    .map(({ name, span }) => findingOn("true of every behaviour", { name, span }));
 }

@@ -1,5 +1,5 @@
 import { joinList } from "../../base/diagnostic.js";
-import { listRemarks, type Remark, remarkOn, replaceRemarks, withRemarks } from "../../engine/remark.js";
+import { listRemarks, type Remark, remarkOn, replaceRemarks, subjectOf, withRemarks } from "../../engine/remark.js";
 import type { Doubt, UnforcedCheck } from "../../engine/remarks/doubt.js";
 import type { CheckResult } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
@@ -33,9 +33,9 @@ function remarksOnOpen({ open, reason, isRefused }: UnforcedCheck): Remark[] {
 function withForcedInDoubt(found: CheckResult): CheckResult {
   const remarks = listRemarks("finding", found).map((finding) => {
     if (finding.code !== "fair branch only stutters") return finding;
-    const { name, claims = [], span } = finding;
+    const { claims, span } = finding;
     const message =
-      `a branch of ${name} only stutters, so fairness forces another branch. ` +
+      `a branch of ${subjectOf(finding)} only stutters, so fairness forces another branch. ` +
       `It is not known whether ${joinList(claims)} would hold without that: ` +
       "check a model whose channels have a `max`";
     return remarkOn("forced branch undecided", { claims, span, message });

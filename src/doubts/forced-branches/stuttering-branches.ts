@@ -1,8 +1,10 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
+import { findingOn } from "../../engine/finding.js";
 import { writtenName } from "../../engine/outline.js";
-import type { ClaimResult, Finding, Trace } from "../../engine/result.js";
+import type { Remark } from "../../engine/remark.js";
+import type { ClaimResult, Trace } from "../../engine/result.js";
 import { interpret } from "../../steps/engine.js";
 import type { Model } from "../../steps/model.js";
 import { decodeState } from "../../typed/interpreter/semantics/decode-state.js";
@@ -28,18 +30,19 @@ interface Choice {
 }
 
 /** Returns the stuttering branches that counterexamples choose under `FairChoices.unforced`. */
-export function findForcedBranches(model: Model, failed: readonly Pick<ClaimResult, "name" | "trace">[]): Finding[] {
+export function findForcedBranches(model: Model, failed: readonly Pick<ClaimResult, "name" | "trace">[]): Remark[] {
   // The copies of a label have the same place.
   const byPlace = new Map<number, { readonly choice: Choice; readonly claims: Set<string> }>();
   for (const { name, trace } of failed)
     for (const choice of trace ? findForcedChoices(trace, model) : [])
       cached(byPlace, choice.source.transition.span.start, () => ({ choice, claims: new Set() })).claims.add(name);
-  return [...byPlace.values()].map(({ choice, claims }) => ({
-    code: "fair branch only stutters",
-    ...describeStep(choice.source, model),
-    claims: [...claims],
-    span: placeOf(choice, model),
-  }));
+  return [...byPlace.values()].map(({ choice, claims }) =>
+    findingOn("fair branch only stutters", {
+      ...describeStep(choice.source, model),
+      claims: [...claims],
+      span: placeOf(choice, model),
+    }),
+  );
 }
 
 /** Returns the steps in a loop that can stutter for a fair group which is enabled there, but is never taken. */

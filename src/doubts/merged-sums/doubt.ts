@@ -1,8 +1,9 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { isInside } from "../../base/source.js";
+import { findingOn } from "../../engine/finding.js";
+import type { Remark } from "../../engine/remark.js";
 import type { Doubt } from "../../engine/remarks/doubt.js";
-import type { Finding } from "../../engine/result.js";
 import { resultOrFault } from "../../engine/transition-system.js";
 import { asWritten, type Model } from "../../steps/model.js";
 import { type IsTaken, type SumParts, sumOfValuesText, sumText } from "../../steps/typing/error-hints.js";
@@ -23,12 +24,10 @@ import type { Value } from "../../typed/values/value.js";
  * type, a range, a selection of their elements, or an injective image of them.
  */
 
-type Merged = Extract<Finding, { code: "equal values add once" }>;
-
 export const mergedSums: Doubt<Model> = { find: (_, { original }) => findMergedSums(asWritten(original)) };
 
 /** Returns the sets over which the model adds, although equal values may have been merged in them. */
-export function findMergedSums(model: Model): Finding[] {
+export function findMergedSums(model: Model): Remark[] {
   return new Sums(model).findings();
 }
 
@@ -69,8 +68,8 @@ class Sums {
     for (const { says } of [...model.actions, ...labels, ...model.shows]) eachTemplateExpr(says, visitAll);
   }
 
-  findings(): Finding[] {
-    const found = new Map<number, Merged>();
+  findings(): Remark[] {
+    const found = new Map<number, Remark>();
     // Grows during the iteration, by the arguments of definitions that add.
     for (const set of this.#added) {
       const { span } = set;
@@ -78,7 +77,7 @@ class Sums {
       if (fix === undefined || found.has(span.start)) continue;
       const name = this.#model.source.slice(span);
       const instead = this.#weighted.has(set) ? sumText(ANY) : fix;
-      found.set(span.start, { code: "equal values add once", name, instead, span });
+      found.set(span.start, findingOn("equal values add once", { name, instead, span }));
     }
     return [...found.values()].sort((left, right) => left.span.start - right.span.start);
   }

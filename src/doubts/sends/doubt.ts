@@ -1,6 +1,7 @@
 import { cached } from "../../base/cached.js";
 import { withinStack } from "../../base/limits.js";
-import { type Remark, remarkOnStack } from "../../engine/remark.js";
+import { remarkOnStack } from "../../check/outcome/unfinished.js";
+import type { Remark } from "../../engine/remark.js";
 import type { Doubt } from "../../engine/remarks/doubt.js";
 import { labelAt } from "../../steps/memory/refusals/steps.js";
 import { asWritten, type Model } from "../../steps/model.js";

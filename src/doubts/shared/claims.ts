@@ -1,7 +1,8 @@
 import { isGranted } from "../../check/outcome/grant-holds.js";
 import { type CrashEdit, spanBefore } from "../../engine/crash-caveat.js";
-import { isOfForm, type RemarkEvidence, withoutRemarks } from "../../engine/remark.js";
-import type { CheckResult, ClaimResult, CrashCaveat, FaultResult, TraceStep } from "../../engine/result.js";
+import { isInGroup, type RemarkEvidence, withoutRemarks } from "../../engine/remark.js";
+import type { Caveat } from "../../engine/remarks/caveat.js";
+import type { CheckResult, ClaimResult, FaultResult, TraceStep } from "../../engine/result.js";
 
 export const DEADLOCK = "deadlock";
 
@@ -31,14 +32,14 @@ export function undecidedIn(
   found: CheckResult,
   open: readonly { readonly name: string; readonly reason?: string | undefined }[],
   reason?: string,
-): CrashCaveat["undecided"] {
+): Caveat["undecided"] {
   const cause = found.cut ? { cut: found.cut } : { reason: open[0]?.reason ?? reason };
   return open.length === 0 ? undefined : { claims: open.map(({ name }) => name), ...cause };
 }
 
 /** The limits of a check beside a proof are not the user's. So a caveat replaces the remarks that say they were met. */
 export function withoutOpenRemarks(result: CheckResult): CheckResult {
-  return withoutRemarks(result, (each) => isOfForm("worded", each) && each.level === "open");
+  return withoutRemarks(result, (each) => isInGroup("general", each) && each.level === "open");
 }
 
 /** Gives the failures of an edited text the spans of the old one. */

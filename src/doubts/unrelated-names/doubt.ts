@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
-import { withoutRemarks } from "../../engine/remark.js";
+import { findingOn } from "../../engine/finding.js";
+import { type Remark, withoutRemarks } from "../../engine/remark.js";
 import type { Doubt } from "../../engine/remarks/doubt.js";
-import type { Finding } from "../../engine/result.js";
 import { asWritten, isImported, type Model } from "../../steps/model.js";
 import { AccessWalk, type StateAccess } from "../../typed/ir/analysis/accesses.js";
 import type { Action, Block, Expr, Process, Statement } from "../../typed/ir/ir.js";
@@ -27,16 +27,16 @@ export const unrelatedNames: Doubt<Model> = {
 };
 
 /** Returns the variables and constants that no claim depends on; none if this is unknown or there are no claims. */
-export function findUnrelated(model: Model): Finding[] {
+export function findUnrelated(model: Model): Remark[] {
   if (model.claims.length === 0 || model.claims.some(({ predicate }) => predicate === undefined)) return [];
   const needed = new Cone(model);
-  const variables = model.variables.flatMap(({ name, role, scope, span }, slot): Finding[] => {
+  const variables = model.variables.flatMap(({ name, role, scope, span }, slot): Remark[] => {
     if (role.kind === "pc" || scope !== undefined || needed.slots.has(slot)) return [];
-    return [{ code: "no claim depends on", what: role.kind === "channel" ? "channel" : "variable", name, span }];
+    return [findingOn("no claim depends on", { what: role.kind === "channel" ? "channel" : "variable", name, span })];
   });
-  const constants = model.constants.flatMap(({ name, inTypes, span }, index): Finding[] => {
+  const constants = model.constants.flatMap(({ name, inTypes, span }, index): Remark[] => {
     if (inTypes || isImported(span, model) || needed.constants.has(index)) return [];
-    return [{ code: "no claim depends on", what: "constant", name, span }];
+    return [findingOn("no claim depends on", { what: "constant", name, span })];
   });
   return [...constants, ...variables].sort((left, right) => left.span.start - right.span.start);
 }

@@ -1,7 +1,7 @@
 import type { Taken, UntakenArm } from "../../engine/arms.js";
-import type { Finding } from "../../engine/finding.js";
-import type { CheckNote } from "../../engine/note.js";
-import { withRemarks } from "../../engine/remark.js";
+import { findingOn } from "../../engine/finding.js";
+import { noteOn } from "../../engine/note.js";
+import { type Remark, withRemarks } from "../../engine/remark.js";
 import type { Searched } from "../../engine/remarks/doubt.js";
 import type { CheckResult } from "../../engine/result.js";
 import { writtenTransitions } from "../../engine/transition-system.js";
@@ -13,17 +13,17 @@ import { writtenTransitions } from "../../engine/transition-system.js";
 export function findIdleSteps(
   { exact, counts }: CheckResult,
   { engine, taken, changed, counters }: Searched,
-): Finding[] {
+): Remark[] {
   const { system } = engine;
   if (!exact || counts.states === 0) return [];
-  return writtenTransitions(system.transitions).flatMap(({ kind, name, span, copies }): Finding[] => {
+  return writtenTransitions(system.transitions).flatMap(({ kind, name, span, copies }): Remark[] => {
     if (copies.some((index) => system.transitions[index]?.isOfBuffer)) return [];
     if (copies.every((index) => taken[index] === 0)) {
       const isTried = copies.some((index) => (counters.tried[index] ?? 0) > 0);
       const isReached = kind !== "label" || isTried || counts.outside > 0;
-      return [{ code: isReached ? "step never taken" : "label never reached", name, span }];
+      return [findingOn(isReached ? "step never taken" : "label never reached", { name, span })];
     }
-    return copies.every((index) => changed[index] === 0) ? [{ code: "step changes nothing", name, span }] : [];
+    return copies.every((index) => changed[index] === 0) ? [findingOn("step changes nothing", { name, span })] : [];
   });
 }
 
@@ -42,12 +42,12 @@ export function withUntakenBranches(
 }
 
 /** @param isCut true if a constraint has excluded states */
-function notesOnArms(arms: readonly UntakenArm[], isCut: boolean): CheckNote[] {
+function notesOnArms(arms: readonly UntakenArm[], isCut: boolean): Remark[] {
   return arms
     .toSorted((one, other) => one.span.start - other.span.start)
     .map(({ name, phrase, span }) => {
       const unscoped = `${name} never takes ${phrase}`;
-      const note = { code: "branch never taken", name, message: unscoped, span } as const;
-      return isCut ? { ...note, message: `${unscoped} within the constraints`, details: { unscoped } } : note;
+      const words = isCut ? { message: `${unscoped} within the constraints`, unscoped } : { message: unscoped };
+      return noteOn("branch never taken", { name, span, ...words });
     });
 }

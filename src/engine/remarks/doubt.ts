@@ -1,9 +1,8 @@
 import type { Cut } from "../cut.js";
 import type { Counters, Engine } from "../engine.js";
 import type { StampVariant } from "../language.js";
-import type { CheckNote } from "../note.js";
 import type { ClaimOutline, Outline } from "../outline.js";
-import type { AnyRemark, Remark, RemarkDetails } from "../remark.js";
+import type { Remark, RemarkDetails } from "../remark.js";
 import type { CheckResult, ClaimResult, EngineUsed, Trace, Wait } from "../result.js";
 import type { SimulationResult } from "../simulation-result.js";
 import type { Signal } from "../time-slices.js";
@@ -16,9 +15,9 @@ export interface Doubt<M extends Outline = Outline, E extends Engine<unknown> = 
   /** Returns what the text assumes, as remarks on these claims. A check and a simulation ask. */
   assumptions?(model: M, claims: readonly string[]): readonly Remark[];
   /** Returns notes on what any check or simulation of the model leaves out. A result has them unless it fails. */
-  omissions?(model: M): readonly CheckNote[];
+  omissions?(model: M): readonly Remark[];
   /** Returns what a search shows. It follows each search, also an incomplete one, and that of a variant. */
-  find?(result: CheckResult, search: Searched<M, E>): readonly AnyRemark[];
+  find?(result: CheckResult, search: Searched<M, E>): readonly Remark[];
   /** Follows `find` of all doubts, and may change or withdraw their remarks. */
   review?(result: CheckResult, search: Searched<M, E>): CheckResult;
   /** Returns the further searches of a check. They follow a first one that is complete, or that a limit has ended. */
@@ -74,7 +73,7 @@ export interface Searched<M extends Outline = Outline, E extends Engine<unknown>
   /** Indices of the claims of `engine` that no state or step has decided, so that each was evaluated everywhere. */
   readonly undecided: ReadonlySet<number>;
   /** What the check of temporal claims has seen in the state graph: unmet premises, and fairness without effect. */
-  readonly ofGraph: readonly AnyRemark[];
+  readonly ofGraph: readonly Remark[];
   /** Present if claims were checked again with fairness that forces no branch. */
   readonly unforced: UnforcedCheck | undefined;
 }

@@ -1,24 +1,25 @@
-import { type AnyRemark, isOfForm, type Remark } from "../remark.js";
+import { isInGroup, type Remark } from "../remark.js";
+import { caveatCodeOf } from "./caveat.js";
 
 /**
  * Joins the remarks of two searches of one spec. The first list keeps its order, and gains what is new in the later
  * one. Remarks that differ only in their claims become one, with the claims of both.
  */
-export function joinRemarks(first: readonly AnyRemark[], later: readonly AnyRemark[]): AnyRemark[] {
+export function joinRemarks(first: readonly Remark[], later: readonly Remark[]): Remark[] {
   const merged = first.map((known) => {
-    if (!isOfForm("worded", known)) return known;
-    const claims = later.flatMap((each) => (isOfForm("worded", each) && isAlike(known, each) ? each.claims : []));
+    if (!isInGroup("general", known)) return known;
+    const claims = later.flatMap((each) => (isInGroup("general", each) && isAlike(known, each) ? each.claims : []));
     return claims.length === 0 ? known : { ...known, claims: [...new Set([...known.claims, ...claims])] };
   });
   return [...merged, ...listNew(later, first)];
 }
 
 /** Returns the remarks that none of the known ones covers. */
-export function listNew<R extends AnyRemark>(remarks: readonly R[], known: readonly AnyRemark[]): R[] {
+export function listNew(remarks: readonly Remark[], known: readonly Remark[]): Remark[] {
   const topics = new Set(known.map(topicOf));
-  const worded = known.filter((each) => isOfForm("worded", each));
+  const general = known.filter((each) => isInGroup("general", each));
   return remarks.filter((remark) =>
-    isOfForm("worded", remark) ? !worded.some((each) => covers(each, remark)) : !topics.has(topicOf(remark)),
+    isInGroup("general", remark) ? !general.some((each) => covers(each, remark)) : !topics.has(topicOf(remark)),
   );
 }
 
@@ -31,10 +32,11 @@ function isAlike(one: Remark, other: Remark): boolean {
   return one.code === other.code && one.span.start === other.span.start && one.message === other.message;
 }
 
-function topicOf(remark: AnyRemark): string {
+function topicOf(remark: Remark): string {
+  const { span, details } = remark;
+  if (isInGroup("caveat", remark)) return caveatCodeOf(remark);
   // Under a constraint, a label that is never reached counts as a step that is never taken.
   const code = remark.code === "label never reached" ? "step never taken" : remark.code;
-  if ("claim" in remark) return `${code} ${remark.span.start} ${remark.claim}`;
-  if ("part" in remark) return `${code} ${remark.part}`;
-  return "name" in remark ? `${code} ${remark.span.start} ${remark.name}` : code;
+  if (details?.part !== undefined) return `${code} ${details.part}`;
+  return details?.name === undefined ? code : `${code} ${span.start} ${details.name}`;
 }

@@ -150,7 +150,8 @@ function invariantsOf(model: Outline): readonly string[] {
     );
   };
   const notes = model.language.doubts.flatMap((doubt) => doubt.omissions?.(model) ?? []);
-  return notes.flatMap(({ name, entry }) => {
+  return notes.flatMap(({ details }) => {
+    const { name = "", entry } = details ?? {};
     if (entry === undefined) return [];
     const isLikely = (): boolean => CLAIM_NAME.test(name) || (!CONDITION_NAME.test(name) && isTrueAtStart(name));
     return entry.startsWith("INVARIANT") && isLikely() ? entry : `\\* ${entry}`;

@@ -1,4 +1,5 @@
-import { type AnyRemark, isOfForm, needsAllStates, withoutRemarks } from "../../engine/remark.js";
+import { isInGroup, needsAllStates, type Remark, withoutRemarks } from "../../engine/remark.js";
+import { caveatCodeOf } from "../../engine/remarks/caveat.js";
 import { joinRemarks, listNew } from "../../engine/remarks/join.js";
 import type { CheckResult, NamedValue } from "../../engine/result.js";
 import { type RemarkedResult, remarksOf } from "../../report/remarks/remarks.js";
@@ -18,8 +19,8 @@ export function partialSearchOf(result: CheckResult, constants: readonly NamedVa
 
 /** A proof has its own assumptions, and its own caveat on crashes. */
 function allOf({ counts, remarks }: CheckResult, constants: readonly NamedValue[]): SmallSearch {
-  const isOfProof = (each: AnyRemark): boolean =>
-    isOfForm("assumption", each) || (isOfForm("caveat", each) && each.code !== "label at a call");
+  const isOfProof = (each: Remark): boolean =>
+    isInGroup("assumption", each) || (isInGroup("caveat", each) && caveatCodeOf(each) !== "hidden race");
   return withoutRemarks({ constants, states: counts.states, remarks }, isOfProof);
 }
 
@@ -39,7 +40,7 @@ export function restrictTo(verdicts: RemarkedResult["claims"], search: SmallSear
   const claims = verdicts.map(({ kind, name, status }) => ({ kind, name, status }));
   // `deadlock` also stands for the errors of steps, which every proof covers.
   const standing = ["deadlock", ...claims.flatMap(({ name, status }) => (status === "fails" ? [] : name))];
-  const isRelevant = (each: AnyRemark): boolean =>
+  const isRelevant = (each: Remark): boolean =>
     remarksOf({ remarks: [each], claims }).some((remark) => remark.claims.some((name) => standing.includes(name)));
   return { ...search, remarks: search.remarks.filter(isRelevant) };
 }

@@ -1,7 +1,6 @@
 import type { Source } from "../../base/source.js";
-import { type ReleasedNote, toReleasedProof } from "../../engine/remarks/released-fields.js";
 import { toDiagnosticJson, toSpanJson } from "../../report/diagnostics.js";
-import { toCrashCaveatJson, toFaultJson, toRemarksJson, toTraceJson } from "../../report/formats/json.js";
+import { toFaultJson, toRemarksJson, toTraceJson, version } from "../../report/formats/json.js";
 import type { Warning } from "../../report/remarks/of-warnings.js";
 import { remarksOf } from "../../report/remarks/remarks.js";
 import type { ClaimProof, CounterexampleToInduction, LineProof, ProofResult, ProofVerdict } from "../result.js";
@@ -13,30 +12,17 @@ export function formatProofJson(
   source: Source,
   warnings: readonly Warning[] = [],
 ): string {
-  const placed = ({ span, details, ...remark }: Pick<ReleasedNote, "span" | "details">) => ({
-    ...remark,
-    at: toSpanJson(span, source),
-  });
   const toClaimJson = ({ span, ...claim }: ClaimProof | LineProof) => ({
     ...toVerdictJson(claim, source),
     at: toSpanJson(span, source),
   });
-  const released = toReleasedProof(result);
   const document = {
     format: "everystep-prove",
-    version: 1,
-    ...released,
+    version,
+    ...result,
     claims: result.claims.map((claim) => ({ ...toClaimJson(claim), lines: claim.lines?.map(toClaimJson) })),
     openLemmas: result.openLemmas?.map(toClaimJson),
-    crashCaveats: released.crashCaveats?.map((caveat) => toCrashCaveatJson(caveat, source)),
-    smallSearch: released.smallSearch && {
-      ...released.smallSearch,
-      findings: released.smallSearch.findings.map(placed),
-      notes: released.smallSearch.notes.map(placed),
-      callCaveat: released.smallSearch.callCaveat && toCrashCaveatJson(released.smallSearch.callCaveat, source),
-      ownRemarks: undefined,
-    },
-    ownRemarks: undefined,
+    smallSearch: result.smallSearch && { ...result.smallSearch, remarks: undefined },
     remarks: toRemarksJson(remarksOf(result, warnings), source),
     errors: hasErrorVerdict(result) ? toVerdictJson(result.errors, source) : undefined,
   };

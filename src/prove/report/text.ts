@@ -1,12 +1,6 @@
-import {
-  type HasRemarks,
-  listRemarks,
-  type Remark,
-  type RemarkLevel,
-  replaceRemarks,
-  withRemarks,
-} from "../../engine/remark.js";
-import { describeMailboxes } from "../../report/advice/assumed.js";
+import { describeMailboxes } from "../../engine/assumed.js";
+import { type HasRemarks, listRemarks, type Remark, type RemarkLevel, withRemarks } from "../../engine/remark.js";
+import { listFindings } from "../../engine/remarks/caveat.js";
 import { formatBusyWait } from "../../report/claims.js";
 import { REPORT_WIDTH, wrapWords } from "../../report/fill-lines.js";
 import { joinBlocks, joinWords, pluralize } from "../../report/phrases.js";
@@ -63,8 +57,8 @@ function formatBlocks(result: ProofResult, display: ProofDisplay, warnings: read
   return joinBlocks([
     formatHeadingLines(result, style, display.source),
     ...formatEvidence(result, display),
-    ...listRemarks("caveat", all).flatMap((caveat) => formatCrashBlocks(caveat, { ...display, isRepaired: true })),
-    ...listRemarks("worded", all).flatMap((each) => formatEvidenceBlocks(each, display)),
+    ...formatCrashBlocks(all, { ...display, isRepaired: true }),
+    ...listRemarks("general", all).flatMap((each) => formatEvidenceBlocks(each, display)),
     formatLemmaLines(result),
     formatConjectureLines(result),
     ...formatRemarkLists(smallSearch, display),
@@ -93,7 +87,7 @@ function listDoubted(result: ProofResult, warnings: readonly Warning[]): string[
 
 function listMailboxes(result: ProofResult): string[] {
   const hasProof = result.status === "proved" || result.claims.some(({ status }) => status === "proved");
-  return hasProof && result.boundedChannels ? [describeMailboxes(result.boundedChannels).join(" ")] : [];
+  return hasProof && result.boundedChannels ? [sanitize(describeMailboxes(result.boundedChannels).join(" "))] : [];
 }
 
 /** Formats the verdict of a proof that goes on to seek lemmas. */
@@ -114,8 +108,8 @@ function withLevel(remarks: readonly Remark[], level: RemarkLevel): Remark[] {
 }
 
 function formatRemarkLists(search: HasRemarks & Partial<SmallSearch>, { source, style }: ProofDisplay): string[][] {
-  // Without its caveat, a hidden race has a line for each assignment.
-  const remarks = remarksOf({ ...replaceRemarks("caveat", search, []), claims: [] });
+  const others = [...listRemarks("general", search), ...listRemarks("note", search)];
+  const remarks = [...listFindings(search), ...others];
   const block = (title: string, level: RemarkLevel): string[] => {
     const lines = withLevel(remarks, level).map((remark) => `  ${formatRemarkLine(remark, source, style)}`);
     return lines.length === 0 ? [] : [style.strong(title + formatSearchedSize(search.constants)), ...lines];

@@ -3,6 +3,7 @@ import { present } from "../../base/present.js";
 import { SECOND_PROOFS } from "../../doubts/of-proofs.js";
 import type { SecondProof } from "../../doubts/second-proof.js";
 import { withRemarks } from "../../engine/remark.js";
+import { remarksOnCaveat } from "../../engine/remarks/caveat.js";
 import type { Trace } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
 import { type TransitionSource, transitionSources } from "../../typed/interpreter/semantics/successors.js";
@@ -88,7 +89,7 @@ async function withCaveat(
   if (caveat === undefined) return table;
   // Rows that have no proof without that crash are not expected to have one with it.
   const isRefuted = caveat.claims.length + caveat.faults.length > 0;
-  return isWeak && !isRefuted ? table : withRemarks(table, [caveat]);
+  return isWeak && !isRefuted ? table : withRemarks(table, remarksOnCaveat(caveat));
 }
 
 function columnOf({ stepper, label, transition: { name, span } }: TransitionSource, model: Model): TableColumn {

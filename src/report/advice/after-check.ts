@@ -2,6 +2,7 @@ import type { Source } from "../../base/source.js";
 import { nearestFirst, withoutUnfair } from "../../engine/nearest-first.js";
 import type { Outline } from "../../engine/outline.js";
 import { listRemarks } from "../../engine/remark.js";
+import { caveatCodeOf } from "../../engine/remarks/caveat.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { countOthersIfAllHold, inOrderOfTraces } from "../claims.js";
@@ -34,8 +35,10 @@ export function listAdvice(result: CheckResult, outline: Outline, isPage = true)
   const all = [
     ...result.faults.slice(0, 1).flatMap(({ fault: { hint } }) => (hint ? { text: `Hint: ${sanitize(hint)}.` } : [])),
     ...inOrderOfTraces(result).flatMap((claim) => adviseOnClaim(claim, options)),
-    ...listRemarks("caveat", result).flatMap((caveat) => offerRepair(caveat, outline.source)),
-    ...listRemarks("worded", result).flatMap((remark) => adviseOnRemark(remark, outline.source)),
+    ...listRemarks("caveat", result).flatMap((caveat) =>
+      offerRepair({ ...caveat, code: caveatCodeOf(caveat) }, outline.source),
+    ),
+    ...listRemarks("general", result).flatMap((remark) => adviseOnRemark(remark, outline.source)),
     ...describeGrowth(result).map((text) => ({ text })),
     ...suggestOnSize(result, outline, isPage ? "page" : {}),
   ];

@@ -3,7 +3,7 @@ import { cover, type Source } from "../../base/source.js";
 import { wordsOf } from "../../doubts/words.js";
 import { applyEdits } from "../../engine/crash-caveat.js";
 import type { Outline } from "../../engine/outline.js";
-import type { DetailedRemark, Remark } from "../../engine/remark.js";
+import type { Remark } from "../../engine/remark.js";
 import type { Wait } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { sanitize } from "../printable-text.js";
@@ -12,10 +12,7 @@ import type { Suggestion } from "./suggestion.js";
 
 /* Turns the repairs of remarks into advice, with a button if the words of the doubt have one. */
 
-export function adviseOnRemark(
-  { code, repair, evidence, details }: DetailedRemark,
-  source: Source,
-): readonly Suggestion[] {
+export function adviseOnRemark({ code, repair, evidence, details }: Remark, source: Source): readonly Suggestion[] {
   if (repair === undefined) return [];
   const offer: Suggestion = offerRepair({ code, repair }, source)[0] ?? { text: sanitize(repair.advice) };
   if (evidence?.model === undefined || offer.repair === undefined) return [offer];

@@ -18,8 +18,8 @@ export function describeUnfinishedTest(result: CheckResult, model: Outline, test
   const open = claims.filter(({ kind, status }) => status === "undecided" && isSought(kind)).map(formatTarget);
   const counts = tested?.expectations.some((each) => "count" in each) ? ["the counts"] : [];
   const sought = [...new Set([...open, ...counts])];
-  const growing = listRemarks("note", result).flatMap(({ code, isEarly, name }) =>
-    code === "variable grows" && !isEarly ? `\`${name}\`` : [],
+  const growing = listRemarks("note", result).flatMap(({ code, details }) =>
+    code === "variable grows" && !details?.isEarly ? `\`${details?.name}\`` : [],
   );
   const cause = `the search may have no end, because of ${joinWords([...new Set(growing)])}`;
   return [

@@ -1,20 +1,12 @@
 import type { Source, Span } from "../../base/source.js";
 import type { Profile } from "../../check/outcome/profile.js";
 import type { Count, Datum } from "../../engine/datum.js";
-import type { UnplacedNote } from "../../engine/note.js";
-import type { Remark, RemarkEvidence } from "../../engine/remark.js";
-import {
-  type ReleasedCheck,
-  type ReleasedSimulation,
-  toReleasedCheck,
-  toReleasedSimulation,
-} from "../../engine/remarks/released-fields.js";
+import type { Remark, RemarkDetails, RemarkEvidence } from "../../engine/remark.js";
 import type {
-  CallCaveat,
   CheckResult,
+  CheckVerdicts,
   Choices,
   ClaimResult,
-  CrashCaveat,
   EngineUsed,
   FaultResult,
   OtherChoice,
@@ -22,7 +14,6 @@ import type {
   Trace,
   TraceState,
   TraceVariable,
-  UnplacedFinding,
 } from "../../engine/result.js";
 import { withoutInternal } from "../../engine/scopes.js";
 import type { SimulationResult } from "../../engine/simulation-result.js";
@@ -37,32 +28,15 @@ import { remarksOf } from "../remarks/remarks.js";
  * run schema`). A change that breaks existing readers increases `version`. Members that are undefined are omitted.
  */
 
-export const version = 1;
+export const version = 2;
 
 /** What `everystep check --format json` writes. Members that are unknown or do not apply are omitted. */
-export interface CheckDocument
-  extends Omit<
-    ReleasedCheck,
-    | "claims"
-    | "faults"
-    | "findings"
-    | "notes"
-    | "crashCaveats"
-    | "callCaveat"
-    | "constraints"
-    | "engine"
-    | "spilled"
-    | "ownRemarks"
-  > {
+export interface CheckDocument extends Omit<CheckVerdicts, "claims" | "faults" | "constraints" | "engine" | "spilled"> {
   readonly format: "everystep-check";
-  readonly version: 1;
+  readonly version: 2;
   readonly claims: readonly ClaimJson[];
   readonly faults: readonly FaultJson[];
-  readonly findings: readonly (UnplacedFinding & At)[];
-  readonly notes?: readonly (UnplacedNote & At)[] | undefined;
-  readonly crashCaveats?: readonly CrashCaveatJson[] | undefined;
-  readonly callCaveat?: Omit<CrashCaveatJson, "kind"> | undefined;
-  /** All that qualifies the verdicts, also what the other members have. Omitted if there is nothing. */
+  /** All that qualifies the verdicts. Omitted if there is nothing. */
   readonly remarks?: readonly RemarkJson[] | undefined;
   /** For an incomplete check: the lines that say how to reach a verdict, as in the text. Their words may change. */
   readonly advice?: readonly string[] | undefined;
@@ -89,8 +63,8 @@ export interface CheckDocument
 
 /** What `everystep simulate --format json` writes. */
 interface SimulationDocument
-  extends Omit<ReleasedSimulation, "claims" | "faults" | "shortened" | "sample" | "notes" | "ownRemarks">,
-    Pick<CheckDocument, "version" | "claims" | "faults" | "notes" | "remarks"> {
+  extends Omit<SimulationResult, "claims" | "faults" | "shortened" | "sample" | "earlierSamples" | "remarks">,
+    Pick<CheckDocument, "version" | "claims" | "faults" | "remarks"> {
   readonly format: "everystep-simulate";
   readonly shortened?: Pick<CheckDocument, "claims" | "faults"> | undefined;
   readonly sample: TraceJson | undefined;
@@ -110,15 +84,14 @@ export interface FaultJson extends Omit<Fault, "span">, At, Omit<FaultResult, "f
   readonly choices: ChoicesJson | undefined;
 }
 
-export interface CrashCaveatJson extends Pick<CrashCaveat, "kind" | "undecided"> {
-  readonly claims: readonly ClaimJson[];
-  readonly faults: readonly FaultJson[];
-  readonly repair: { readonly advice: string; readonly edits: readonly EditJson[] } | undefined;
-}
-
 export interface RemarkJson extends Pick<Remark, "code" | "level" | "claims" | "message">, At {
   readonly evidence: EvidenceJson | undefined;
-  readonly repair: CrashCaveatJson["repair"];
+  readonly repair: { readonly advice: string; readonly edits: readonly EditJson[] } | undefined;
+  readonly details: DetailsJson | undefined;
+}
+
+interface DetailsJson extends Omit<RemarkDetails, "assignments"> {
+  readonly assignments: readonly (Pick<Remark, "message"> & At)[] | undefined;
 }
 
 interface EvidenceJson extends Omit<RemarkEvidence, "claims" | "faults"> {
@@ -162,17 +135,13 @@ export function formatJson(
   warnings: readonly Warning[] = [],
   advice: readonly string[] = [],
 ): string {
-  const { ownRemarks: _, ...fields } = toReleasedCheck(result);
+  const { standstill: _, ...fields } = result;
   const { engine, symmetry } = result;
   const document: CheckDocument = {
     format: "everystep-check",
     version,
     ...fields,
     ...toClaimsAndFaults(result, source),
-    findings: fields.findings.map(({ span, ...finding }) => ({ ...finding, at: positionOf(span, source) })),
-    notes: fields.notes?.map(({ span, details, ...note }) => ({ ...note, at: positionOf(span, source) })),
-    crashCaveats: fields.crashCaveats?.map((caveat) => toCrashCaveatJson(caveat, source)),
-    callCaveat: fields.callCaveat && toCrashCaveatJson(fields.callCaveat, source),
     remarks: toRemarksJson(remarksOf(result, warnings), source),
     advice: result.status === "incomplete" && advice.length > 0 ? advice : undefined,
     constraints: result.constraints.map(({ example, ...constraint }) => ({
@@ -196,14 +165,13 @@ export function formatSimulationJson(
   source: Source | undefined,
   warnings: readonly Warning[] = [],
 ): string {
-  const { ownRemarks: _, ...fields } = toReleasedSimulation(result);
+  const { earlierSamples: _, ...fields } = result;
   const document: SimulationDocument = {
     format: "everystep-simulate",
     version,
     ...fields,
     ...toClaimsAndFaults(result, source),
     shortened: result.shortened && toClaimsAndFaults({ ...result, ...result.shortened }, source),
-    notes: fields.notes?.map(({ span, details, ...note }) => ({ ...note, at: positionOf(span, source) })),
     remarks: toRemarksJson(remarksOf(result, warnings), source),
     sample: result.sample && toTraceJson(result.sample),
   };
@@ -229,24 +197,18 @@ function toClaimsAndFaults(
   };
 }
 
-export function toCrashCaveatJson<C extends CallCaveat>(
-  caveat: C,
-  source: Source | undefined,
-): Omit<C, keyof CallCaveat> & Omit<CrashCaveatJson, "kind"> {
-  return { ...caveat, ...toClaimsAndFaults(caveat, source), repair: toRepairJson(caveat.repair, source) };
-}
-
-function toRepairJson(repair: CallCaveat["repair"], source: Source | undefined): CrashCaveatJson["repair"] {
-  return repair && { ...repair, edits: repair.edits.map(({ span, text }) => ({ at: positionOf(span, source), text })) };
-}
-
 export function toRemarksJson(remarks: readonly Remark[], source: Source | undefined): RemarkJson[] | undefined {
   if (remarks.length === 0) return undefined;
-  return remarks.map(({ span, evidence, repair, ...remark }) => ({
+  const placed = <T extends { readonly span: Span }>({ span, ...rest }: T) => ({
+    at: positionOf(span, source),
+    ...rest,
+  });
+  return remarks.map(({ span, evidence, repair, details, ...remark }) => ({
     ...remark,
     at: span.end === 0 ? undefined : positionOf(span, source),
     evidence: evidence && { ...evidence, ...toClaimsAndFaults(evidence, source) },
-    repair: toRepairJson(repair, source),
+    repair: repair && { ...repair, edits: repair.edits.map(placed) },
+    details: details && { ...details, assignments: details.assignments?.map(placed) },
   }));
 }
 

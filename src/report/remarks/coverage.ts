@@ -1,4 +1,5 @@
-import { type CheckNote, isGrowth } from "../../engine/note.js";
+import { isGrowth } from "../../engine/note.js";
+import type { Remark } from "../../engine/remark.js";
 import type { Bounded, CheckResult, Rung } from "../../engine/result.js";
 import { formatClaimName } from "../claims.js";
 import { abridgeList, joinWords, pluralize } from "../phrases.js";
@@ -68,10 +69,9 @@ function describeEvents({ events = [], hasCopies }: Bounded): string {
 
 /** Returns the names of what grows, in backquotes. */
 export function listGrowing(result: CheckResult, withAmount = false): readonly string[] {
-  const nameOf = ({ name, part, message }: CheckNote, at: number): string => {
-    const amount =
-      withAmount && at === 0 ? /has reached (?:a size of )?(.+?)(?: in |[,.]|$)/.exec(message)?.[1] : undefined;
-    return sanitize(`\`${part ?? name}\`${amount === undefined ? "" : ` (now ${amount})`}`);
+  const nameOf = ({ details }: Remark, at: number): string => {
+    const amount = withAmount && at === 0 ? details?.amount : undefined;
+    return sanitize(`\`${details?.part ?? details?.name}\`${amount === undefined ? "" : ` (now ${amount})`}`);
   };
   return abridgeList(listShownNotes(result).filter(isGrowth).map(nameOf), MAX_NAMES.growing - 1, MAX_NAMES.growing);
 }

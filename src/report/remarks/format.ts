@@ -18,7 +18,7 @@ export function formatRemarkSentence({ message, claims }: Pick<Remark, "message"
   return `${sanitize(message).replace(/^[a-z]+\b/, capitalize)}.`;
 }
 
-/** Turns a sentence that does not begin with a name into the message of a remark. */
-export function toClause(sentence: string): string {
-  return sentence.charAt(0).toLowerCase() + sentence.slice(1).replace(/\.$/, "");
+/** Returns the message of a caveat on crashes or calls as a sentence. It begins with no name. */
+export function formatCaveatSentence({ message }: Remark): string {
+  return formatRemarkSentence({ message, claims: [] });
 }

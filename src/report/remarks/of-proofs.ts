@@ -1,12 +1,12 @@
+import { describeMailboxes } from "../../engine/assumed.js";
 import { NO_PLACE } from "../../engine/note.js";
 import type { Remark } from "../../engine/remark.js";
+import { toClause } from "../../engine/remarks/phrases.js";
 import type { NamedValue } from "../../engine/result.js";
-import { describeMailboxes } from "../advice/assumed.js";
 import { joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
 import { formatValue } from "../values.js";
-import { toClause } from "./format.js";
-import type { RemarkedClaim } from "./of-findings.js";
+import type { RemarkedClaim } from "./remarks.js";
 
 /** The members in which a proof names what it rests on. */
 export interface ProofAssumptions {

@@ -6,7 +6,10 @@ export type Warning = Pick<Diagnostic, "code" | "message" | "span" | "source">;
 
 /** The warnings that a verdict may be about something other than what the user meant. docs/verdicts.md lists them. */
 const DOUBTS = /^W0(10[4-7]|11[46]|20[12]|22[0-2]|30[4-6])$/;
-/** These are shown with a verdict too, but change no status: their specs pass `--strict` in earlier releases. */
+/**
+ * These are guesses from familiar text, such as `N // 2`, whose documented meaning a right spec may intend: `max` of
+ * sequences can pick the longest log. So they stand beside a verdict, but fail no build under `--strict`.
+ */
 const FAMILIAR_TEXT = /^W01(0[89]|15)$/;
 const STALE_TRANSLATION = /^W0201$/;
 

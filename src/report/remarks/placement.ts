@@ -1,7 +1,11 @@
-/* Where a text report shows the worded remarks. Findings, notes and caveats have layouts of their own. */
+/* Where a text report shows the general remarks. Findings, notes and caveats have layouts of their own. */
+
 import type { Source } from "../../base/source.js";
-import { type DetailedRemark, listRemarks, type Remark, type RemarkLevel } from "../../engine/remark.js";
+import { assumedBy, describeAssumed } from "../../engine/assumed.js";
+import { type HasRemarks, listRemarks, type Remark, type RemarkLevel } from "../../engine/remark.js";
+import { listLeadingCaveats } from "../../engine/remarks/caveat.js";
 import { formatPlace } from "../findings.js";
+import { sanitize } from "../printable-text.js";
 import { plain } from "../style.js";
 import type { SourceDisplay } from "../trace.js";
 import { formatRemarkLine, formatRemarkSentence } from "./format.js";
@@ -9,7 +13,7 @@ import { levelOf } from "./levels.js";
 import { type RemarkedResult, standingOf } from "./remarks.js";
 
 function ofLevels(result: RemarkedResult, ...levels: RemarkLevel[]): Remark[] {
-  return listRemarks("worded", result).filter((each) => levels.includes(levelOf(each)));
+  return listRemarks("general", result).filter((each) => levels.includes(levelOf(each)));
 }
 
 /** Returns the doubts on claims that have not failed. Without such claims, any doubt is one on the verdict. */
@@ -38,9 +42,13 @@ export function listHeadlineSentences(result: RemarkedResult, source?: Source): 
 }
 
 /** The sentence of a caveat without failures already says why its search ended. */
-function repeatsCaveat({ details }: DetailedRemark, result: RemarkedResult): boolean {
-  const caveat = listRemarks("caveat", result).find(({ code }) => code === details?.caveat);
-  return caveat?.undecided !== undefined && caveat.claims.length + caveat.faults.length === 0;
+function repeatsCaveat({ details }: Remark, result: RemarkedResult): boolean {
+  return listLeadingCaveats(result).some((each) => details?.caveat && each.details?.caveat === details.caveat);
+}
+
+/** Returns at most three lines, on fairness and mailboxes. `isFull`: the fairness is not shortened. */
+export function formatAssumedLines(result: HasRemarks, { isFull = false } = {}): string[] {
+  return describeAssumed(assumedBy(result), { isFull }).map((sentences) => sanitize(sentences.join(" ")));
 }
 
 export function listAssumptionLines(result: RemarkedResult): string[] {

@@ -1,5 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import { findingOn } from "../../engine/finding.js";
 import { transitionSources } from "../../typed/interpreter/semantics/successors.js";
 import type { Block, Expr, Statement } from "../../typed/ir/ir.js";
 import { hasStatement, withParts } from "../../typed/ir/visit.js";
@@ -65,7 +66,7 @@ export function withMarks(
   const isInside = (): Expr => t.all(isNested ? [] : limits.map((test) => test()));
   for (const { stepper, label, name, span, body: written } of steps) {
     const mark = (markName: string, condition: () => Expr, then: Block = []): Block => {
-      const finding = { code: "step never taken", name: markName, span, isOfRung: true } as const;
+      const finding = findingOn("step never taken", { name: markName, span, details: { isOfRung: true } });
       const add = (): number => arms.push({ kind: "if", span, reports: { finding, ifTaken: false } }) - 1;
       const marks = [[cached(armsByName, markName, add)], []];
       return [t.statement("if", { condition: condition(), then, else: [], marks, isSilent: true })];

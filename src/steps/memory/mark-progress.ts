@@ -1,5 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import { findingOn } from "../../engine/finding.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Block, Statement } from "../../typed/ir/ir.js";
 import { BOOL } from "../../typed/ir/terms.js";
@@ -26,7 +27,7 @@ export function markProgress(model: Model, original: Model, splitSteps: readonly
     if (maySpin ? changesFrame : !mayWait) continue;
     const { span } = step;
     const name = stepNameOf(step, original);
-    const finding = { code: maySpin ? "step changes nothing" : "step never taken", name, span } as const;
+    const finding = findingOn(maySpin ? "step changes nothing" : "step never taken", { name, span });
     cached(armsByName, name, () => arms.push({ kind: "if", span, reports: { finding, ifTaken: false } }) - 1);
   }
 

@@ -1,5 +1,6 @@
 import { quoteStart } from "../../engine/arms.js";
-import type { Finding } from "../../engine/result.js";
+import { findingOn } from "../../engine/finding.js";
+import type { Remark } from "../../engine/remark.js";
 import type { Claim, OperationArm } from "../../typed/ir/ir.js";
 import type { MarkedArm, Model } from "../model.js";
 
@@ -18,17 +19,17 @@ export interface Marks {
 
 export function addMarks({ name, span }: Claim, arms: readonly OperationArm[], model: Model): Marks {
   const all = [...(model.arms ?? [])];
-  const add = (finding: Finding, ifTaken: boolean) => all.push({ kind: "if", span, reports: { finding, ifTaken } }) - 1;
+  const add = (finding: Remark, ifTaken: boolean) => all.push({ kind: "if", span, reports: { finding, ifTaken } }) - 1;
   const lonely = `no two calls of ${name} ever overlap, which takes two clients and a call of several steps`;
-  const overlap = add({ code: "calls never overlap", claim: name, text: name, message: lonely, span }, false);
+  const overlap = add(findingOn("calls never overlap", { name, message: lonely, span }), false);
   const [returned, abandoned] = [new Map<OperationArm, number>(), new Map<OperationArm, number>()];
   for (const arm of arms) {
-    const about = { claim: name, text: model.source.slice(arm.span), span: arm.span };
-    const quoted = `the arm ${quoteStart(about.text)}`;
+    const about = { name, span: arm.span };
+    const quoted = `the arm ${quoteStart(model.source.slice(arm.span))}`;
     const unused = `no call ever returns by ${quoted}, so ${name} does not test it`;
     const excused = `${quoted} can return the value after \`pending\`, so ${name} never checks that result`;
-    returned.set(arm, add({ code: "arm never used", ...about, message: unused }, false));
-    abandoned.set(arm, add({ code: "result never checked", ...about, message: excused }, true));
+    returned.set(arm, add(findingOn("arm never used", { ...about, message: unused }), false));
+    abandoned.set(arm, add(findingOn("result never checked", { ...about, message: excused }), true));
   }
   return { all, overlap, returned, abandoned };
 }

@@ -2,6 +2,7 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Counters, EndedSearch, Engine, EngineEffects, IsPassed } from "../../engine/engine.js";
+import { noteOn } from "../../engine/note.js";
 import { dataFilesMember } from "../../engine/outline.js";
 import { listRemarks, replaceRemarks, withRemarks } from "../../engine/remark.js";
 import { gapsOf } from "../../engine/remarks/gap.js";
@@ -169,9 +170,10 @@ function conclude(
   const ofSearch = findingsOf(machine, result);
   const ofView = view !== undefined && result.status !== "fails" ? [remarkOnView(machine, view, result.exact)] : [];
   const ofReduction = [...symmetryFindings(machine.spec, isAsymmetric), ...ofView];
+  const notes = machine.spec.notes.map((note) => noteOn("definition reads old value", note));
   const findings = [...fileFindings, ...ofSearch, ...ofReduction];
   const concluded: CheckResult = {
-    ...replaceRemarks("finding", result, [...findings, ...samples, ...machine.spec.notes, ...model.moduleRemarks]),
+    ...replaceRemarks("finding", result, [...findings, ...samples, ...notes, ...model.moduleRemarks]),
     status: faults.length > 0 ? "fails" : result.status,
     ...withoutUndecided(verdicts, result),
     ...ofPossible,

@@ -1,7 +1,8 @@
 import { present } from "../../base/present.js";
 import type { Warning } from "../../base/warning.js";
-import { listRemarks } from "../../engine/remark.js";
-import type { CheckResult, Finding } from "../../engine/result.js";
+import { findingOn } from "../../engine/finding.js";
+import { listRemarks, type Remark, subjectOf } from "../../engine/remark.js";
+import type { CheckResult } from "../../engine/result.js";
 import type { ExprNode, Named } from "../core.js";
 import { bodyOf, nativeNameOf, reachedFrom, searchedIn, type Term } from "../evaluate/index.js";
 import { nativeOf, UNREAD_WRITE } from "../library/index.js";
@@ -10,24 +11,33 @@ import { levelBoundOf } from "./level-bounds.js";
 import type { Machine } from "./machine.js";
 
 /** Adapts the findings of a check to TLA+, and adds the warnings of the evaluator. */
-export function findingsOf(machine: Machine, result: CheckResult): readonly Finding[] {
+export function findingsOf(machine: Machine, result: CheckResult): readonly Remark[] {
   const { instances, transitions } = machine;
-  const adapted = listRemarks("finding", result).flatMap((finding): Finding[] => {
+  const adapted = listRemarks("finding", result).flatMap((finding): Remark[] => {
     // A reset may have hidden its only change.
     if (finding.code === "step changes nothing" && machine.options.resets !== undefined) return [];
-    if (finding.code !== "step never taken" && finding.code !== "step changes nothing") return [finding];
+    const { code, span, details } = finding;
+    if (code !== "step never taken" && code !== "step changes nothing") return [finding];
+    const step = subjectOf(finding);
     const isPart = instances.some(
-      ({ transition, path }) => transitions[transition]?.name !== finding.name && path.includes(finding.name),
+      ({ transition, path }) => transitions[transition]?.name !== step && path.includes(step),
     );
-    return [isPart ? { ...finding, name: `an unnamed disjunct of ${finding.name}` } : finding];
+    if (!isPart) return [finding];
+    const name = `an unnamed disjunct of ${step}`;
+    return [details?.isOfAlgorithm ? { ...finding, details: { ...details, name } } : findingOn(code, { name, span })];
   });
   const warnings = [...machine.effects.warnings.values()].sort((one, other) => one.span.start - other.span.start);
   return [...adapted, ...warnings.map(findingOf)];
 }
 
-function findingOf({ span, message, omission }: Warning): Finding {
-  if (omission === undefined) return { code: "update outside domain", name: "EXCEPT", message, span };
-  return { code: "fair to nothing", name: omission.action, unassigned: omission.variables, message, span };
+function findingOf({ span, message, omission }: Warning): Remark {
+  if (omission === undefined) return findingOn("update outside domain", { name: "EXCEPT", message, span });
+  return findingOn("fair action omits variables", {
+    name: omission.action,
+    message,
+    span,
+    details: { unassigned: omission.variables },
+  });
 }
 
 /**

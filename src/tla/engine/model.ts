@@ -1,7 +1,7 @@
 import { defaultEntriesOf } from "../../base/default-config.js";
 import type { ClaimOutline, Outline } from "../../engine/outline.js";
 import { type Remark, remarkOn } from "../../engine/remark.js";
-import type { Finding, NamedValue } from "../../engine/result.js";
+import type { NamedValue } from "../../engine/result.js";
 import type { Spec, SpecInput } from "../core.js";
 import { datumOf } from "./explain/parts.js";
 import type { Machine } from "./machine.js";
@@ -16,7 +16,7 @@ export interface TlaModel extends Outline {
   /** Those that have a finite value other than the model value of their own name. */
   readonly constants: readonly NamedValue[];
   /** The findings about its files, which every check reports. */
-  readonly fileFindings: readonly Finding[];
+  readonly fileFindings: readonly Remark[];
   readonly moduleRemarks: readonly Remark[];
   /** See `CompileTlaOptions`. */
   readonly listSiblings?: (() => readonly SpecInput["config"][]) | undefined;
@@ -24,7 +24,7 @@ export interface TlaModel extends Outline {
 
 export function modelOf(
   machine: Machine,
-  fileFindings: readonly Finding[] = [],
+  fileFindings: readonly Remark[] = [],
   constants = constantsOf(machine),
 ): TlaModel {
   const { spec, behaviour, claims, checksDeadlock } = machine;

@@ -1,7 +1,8 @@
 import { type Diagnostic, error } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
 import type { Engine, Symmetry } from "../../engine/engine.js";
-import type { Finding } from "../../engine/finding.js";
+import { findingOn } from "../../engine/finding.js";
+import type { Remark } from "../../engine/remark.js";
 import { catchFault } from "../../engine/transition-system.js";
 import type { Spec } from "../core.js";
 import { isWriting, Level } from "../evaluate/index.js";
@@ -76,8 +77,8 @@ export function checkSymmetry(machine: Machine): Diagnostic | undefined {
   );
 }
 
-export function symmetryFindings({ symmetry }: Spec, isBroken = false): readonly Finding[] {
-  return symmetry && isBroken ? [{ code: "symmetry broken", name: symmetry.name, span: symmetry.expr.span }] : [];
+export function symmetryFindings({ symmetry }: Spec, isBroken = false): readonly Remark[] {
+  return symmetry && isBroken ? [findingOn("symmetry broken", { name: symmetry.name, span: symmetry.expr.span })] : [];
 }
 
 function obstacleOf(machine: Machine, selected: readonly number[]): string | undefined {

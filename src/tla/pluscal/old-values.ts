@@ -38,7 +38,7 @@ export class OldValues {
       const variable = this.#globals.find((each) => assigned.has(each) && reads.has(each));
       if (variable === undefined || span === undefined) continue;
       const message = `${name} reads ${variable} from before this step assigned it; for the new value, pass it in`;
-      this.notes.set(span.start, { code: "definition reads old value", name, message, span });
+      this.notes.set(span.start, { name, message, span });
     }
   }
 }

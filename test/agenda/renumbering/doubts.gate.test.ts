@@ -3,8 +3,8 @@ import { check } from "../../../src/agenda/check.js";
 import type { InternalOptions } from "../../../src/check/options.js";
 import { isUnfinished } from "../../../src/check/outcome/unfinished.js";
 import { listRemarks } from "../../../src/engine/remark.js";
-import { toReleasedCheck, toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { strictStatusOfCheck } from "../../../src/report/strict.js";
+import { byGroup } from "../../support/remarks.js";
 import { modelOf } from "../../support/spec.js";
 import { codesOf, specNamed } from "./support.js";
 
@@ -49,14 +49,14 @@ invariant C: not (Node(1).leads and Node(2).leads)
 invariant K: not crashed
 property L: always eventually t`),
     );
-    expect(listRemarks("caveat", result).map(({ code }) => code)).toEqual(["label at a call", "crash at done"]);
+    expect(listRemarks("caveat", result).map(({ code }) => code)).toEqual(["hidden race", "crash at done"]);
   });
 
   it("a signal before the search for races leaves the check unfinished", async () => {
     const stop = new AbortController();
     const options: InternalOptions = { signal: stop.signal, onProvisional: () => stop.abort() };
     const result = await check(specNamed("no_flag"), options);
-    expect(toReleasedFields(result).ownRemarks).toContainEqual(
+    expect(byGroup(result).general).toContainEqual(
       expect.objectContaining({ code: "variant unfinished", message: expect.stringContaining("races within steps") }),
     );
     expect([result.status, isUnfinished(result)]).toEqual(["holds", true]);
@@ -65,7 +65,7 @@ property L: always eventually t`),
   it("a busy wait beyond a constraint is a caveat, with a real trace", async () => {
     expect((await check(specNamed("far_spin"))).renumbering, "that spec is finite").toBeUndefined();
     const result = await check(specNamed("far_spin", "action Skip { when round == 5  round += 2 }"));
-    const remark = toReleasedFields(result).ownRemarks?.find(({ code }) => code === "busy wait");
+    const remark = byGroup(result).general.find(({ code }) => code === "busy wait");
     expect(remark).toMatchObject({ level: "caveat", evidence: { premise: "without Few" } });
     expect(remark?.evidence?.claims[0]?.trace?.states.at(-1)?.values[0]).toBe(6);
   });
@@ -172,7 +172,7 @@ property L: always eventually t`),
       process P { up: a += 1  a2: a += 1  a3: a += 1  b1: b += 1  b2: b += 1
         spin: while a == b { skip }
         b3: b := a  goto up }`);
-    const remarks = toReleasedFields(await check(model)).ownRemarks?.filter(({ code }) => code.includes("busy wait"));
+    const remarks = byGroup(await check(model)).general.filter(({ code }) => code.includes("busy wait"));
     expect(remarks).toMatchObject([{ code: "possible busy wait", level: "open" }]);
     expect(remarks?.[0]?.evidence).toBeUndefined();
   });
@@ -200,7 +200,7 @@ it("a forced branch is no finding if only a mailbox that never drains needs it",
   const result = await check(modelOf(specWith("")));
   expect(result.renumbering?.channels).toEqual(["jobs"]);
   expect(codesOf(result)).toContain("forced branch undecided");
-  expect([toReleasedFields(result).findings, strictStatusOfCheck(result, [])]).toEqual([[], "holds"]);
+  expect([byGroup(result).findings, strictStatusOfCheck(result, [])]).toEqual([[], "holds"]);
 });
 
 it("the caveat on a loop of retries advises a claim that costs no verdict", async () => {
@@ -208,18 +208,18 @@ it("the caveat on a loop of retries advises a claim that costs no verdict", asyn
     process Client { ask: send true to requests  wait: either { receive _ from replies } or { goto ask } }
     process Server { serve: receive _ from requests  send true to replies  goto serve }
     done when Client at done`;
-  const { status, ownRemarks } = toReleasedCheck(await check(modelOf(text)));
-  expect([status, ownRemarks]).toMatchObject(["holds", [{ code: "loop may hang" }]]);
-  expect(ownRemarks?.[0]?.message).toContain("Client at {ask, wait} ~> not Client at {ask, wait}");
+  const { status, general } = byGroup(await check(modelOf(text)));
+  expect([status, general]).toMatchObject(["holds", [{ code: "loop may hang" }]]);
+  expect(general?.[0]?.message).toContain("Client at {ask, wait} ~> not Client at {ask, wait}");
 });
 
 it("the note on a spin beside a mailbox that fills advises bounds", async () => {
   const model = modelOf(`spec S  channel log of bool  var go: bool = false
     action Note { send true to log }  action Go { go := true }
     process P { a: while not go { b: skip } }`);
-  const { status, ownRemarks } = toReleasedCheck(await check(model));
+  const { status, general } = byGroup(await check(model));
   expect(status).toBe("holds");
-  expect(ownRemarks?.find(({ code }) => code === "busy wait undecided")?.message).toMatch(/with bounds too$/);
+  expect(general?.find(({ code }) => code === "busy wait undecided")?.message).toMatch(/with bounds too$/);
 });
 
 it.each(["spin", "undone"])("the doubt of %s survives a stop in each search", async (name) => {

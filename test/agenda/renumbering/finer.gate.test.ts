@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import type { InternalOptions } from "../../../src/check/options.js";
-import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
+import { byGroup } from "../../support/remarks.js";
 import { modelOf } from "../../support/spec.js";
 
 /** The writer gets three ahead, and then waits. With a cap of 2, that gap could shrink for ever. */
@@ -76,7 +76,5 @@ test("a check that is stopped in the finer variant is unfinished", async () => {
     },
   };
   const result = await check(modelOf(BATCHES + BOUND), options);
-  expect(toReleasedFields(result).ownRemarks).toContainEqual(
-    expect.objectContaining({ level: "open", claims: ["GoesOn"] }),
-  );
+  expect(byGroup(result).general).toContainEqual(expect.objectContaining({ level: "open", claims: ["GoesOn"] }));
 });

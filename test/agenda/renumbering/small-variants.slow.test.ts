@@ -4,9 +4,9 @@ import { Attempts } from "../../../src/agenda/renumbering/attempts.js";
 import { nextMoment, takeDue } from "../../../src/agenda/renumbering/schedule.js";
 import { startClock } from "../../../src/check/clock.js";
 import type { InternalOptions } from "../../../src/check/options.js";
-import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { formatGrowth } from "../../../src/report/remarks/renumbering.js";
 import { textOf } from "../../support/models.js";
+import { byGroup } from "../../support/remarks.js";
 import { modelOf } from "../../support/spec.js";
 import { codesOf, specNamed } from "./support.js";
 
@@ -56,8 +56,8 @@ test("a later variant decides a property that a constraint leaves open", async (
 });
 
 test("a coarser variant erases no finding", async () => {
-  const { findings } = toReleasedFields(await check(specNamed("order_finding"), BOUNDED));
-  expect(findings).toMatchObject([{ kind: "step never taken", name: "Hurry" }]);
+  const { findings } = byGroup(await check(specNamed("order_finding"), BOUNDED));
+  expect(findings).toMatchObject([{ code: "step never taken", details: { name: "Hurry" } }]);
   expect(codesOf(await check(specNamed("order_spin"), BOUNDED))).toContain("busy wait");
 });
 

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { isResumable } from "../../../src/check/outcome/unfinished.js";
-import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { strictStatusOfCheck } from "../../../src/report/strict.js";
+import { byGroup } from "../../support/remarks.js";
 import { modelOf } from "../../support/spec.js";
 
 async function outcomeOf(text: string) {
   const result = await check(modelOf(`spec S\n${text}`));
   expect([result.status, isResumable(result)]).toEqual(["holds", false]);
-  const remarks = (toReleasedFields(result).ownRemarks ?? []).filter(({ code }) => code.includes("busy wait"));
+  const remarks = byGroup(result).general.filter(({ code }) => code.includes("busy wait"));
   return [strictStatusOfCheck(result, []), ...remarks.map(({ code, level }) => `${code}: ${level}`)];
 }
 

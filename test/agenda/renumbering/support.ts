@@ -1,5 +1,4 @@
 import { present } from "../../../src/base/present.js";
-import { type ReleasedCheck, toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { compile } from "../../../src/index.js";
 import { remarksOf } from "../../../src/report/remarks/remarks.js";
@@ -15,6 +14,6 @@ export function codesOf(result: CheckResult): string[] {
   return remarksOf(result).map(({ code }) => code);
 }
 
-export function timeless(result: CheckResult): ReleasedCheck {
-  return { ...toReleasedCheck(result), seconds: 0 };
+export function timeless(result: CheckResult): CheckResult {
+  return { ...result, seconds: 0 };
 }

@@ -6,7 +6,6 @@ import { LoweredFailure } from "../../../src/check/lowered/guard.js";
 import { Pace } from "../../../src/check/lowered/pace.js";
 import type { CheckOptions } from "../../../src/check/options.js";
 import { TOO_LARGE } from "../../../src/engine/abi/unsupported.js";
-import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { tla } from "../../../src/languages/tla/language.js";
 import { formatJson } from "../../../src/report/formats/json.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
@@ -16,6 +15,7 @@ import { Sample } from "../../../src/tla/lower/shapes/sample.js";
 import { fromInteger, tupleOf } from "../../../src/tla/values/index.js";
 import { sizeLimits } from "../../../src/wasm/size-limits.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
+import { byGroup } from "../../support/remarks.js";
 import { Shelf } from "../../support/shelf.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { ReadyThreads } from "../../support/threads.js";
@@ -78,7 +78,7 @@ describe("a search", () => {
   test("has the same findings about claims, whichever search meets their premises", async () => {
     const config = `${OPEN} INVARIANTS MetEarly MetLate Unmet`;
     expect(await move(config)).toBeUndefined();
-    const findings = JSON.stringify(toReleasedFields(await check(grid(config))).findings);
+    const findings = JSON.stringify(byGroup(await check(grid(config))).findings);
     expect(["MetEarly", "MetLate", "Unmet"].filter((name) => findings.includes(name))).toEqual(["Unmet"]);
   });
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
+import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../tla/packed/modules.js";
 import { checkForced } from "./both.js";
@@ -78,12 +78,12 @@ test.each<[string, Trap, successors: number]>([
 const WARNS = "x = 100 => [<<1>> EXCEPT ![2] = 1] = <<1>>";
 
 test.each([`[]<>(${WARNS})`, `<>[][${WARNS}]_x`])("lowering keeps the warning of a constant in %s", async (formula) => {
-  const { findings } = toReleasedFields(await checkTrap({ definitions: `P == ${formula}`, config: "PROPERTY P" }));
-  expect(findings.map(({ kind }) => kind)).toContain("update outside domain");
+  const { findings } = byGroup(await checkTrap({ definitions: `P == ${formula}`, config: "PROPERTY P" }));
+  expect(findings.map(({ code }) => code)).toContain("update outside domain");
 });
 
 test.each(["{y} \\in Chosen", "y = Named[x % 2]"])("lowering notices that %s breaks a SYMMETRY", async (invariant) => {
-  const { findings } = toReleasedFields(
+  const { findings } = byGroup(
     await checkTrap({
       definitions: String.raw`CONSTANTS a, b, P
       Symmetry == Permutations(P)
@@ -94,5 +94,5 @@ test.each(["{y} \\in Chosen", "y = Named[x % 2]"])("lowering notices that %s bre
       config: "CONSTANTS a = a b = b P = {a, b} SYMMETRY Symmetry",
     }),
   );
-  expect(findings.map(({ kind }) => kind)).toEqual(["symmetry broken"]);
+  expect(findings.map(({ code }) => code)).toEqual(["symmetry broken"]);
 });

@@ -7,10 +7,10 @@ import type { CheckOptions, InternalOptions } from "../../../src/check/options.j
 import type { Profile } from "../../../src/check/outcome/profile.js";
 import type { PausedSearch } from "../../../src/check/running/pauses.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
-import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import type { SearchCounters } from "../../../src/engine/search-counters.js";
 import { tla } from "../../../src/languages/tla/language.js";
 import { diskIfForced } from "../../support/forced-archive.js";
+import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { comparable, modelOf } from "../../tla/packed/modules.js";
 import { checkSwitched } from "./both.js";
@@ -76,7 +76,7 @@ async function move(body: string, config = OPEN, options: CheckOptions = {}) {
   expect(comparable(result)).toEqual(comparable(await checkSwitched("OFF", modelOf(body, config), options)));
   const profile = present(profiles.at(-1));
   expect(result.engine.isLowered === true).toBe(profile.notLowered === undefined);
-  return { ...toReleasedCheck(result), profile, engine: profile.notLowered ?? written.at(-1) };
+  return { ...result, profile, engine: profile.notLowered ?? written.at(-1) };
 }
 
 describe("a search that is not unrolled", () => {
@@ -223,7 +223,7 @@ describe("interned code", () => {
   });
 
   test("has the findings of the evaluator about premises and branches", async () => {
-    const { engine, findings, notes } = await move(letters(), `${OPEN} INVARIANTS MetEarly MetLate Unmet`);
+    const { engine, findings, notes } = byGroup(await move(letters(), `${OPEN} INVARIANTS MetEarly MetLate Unmet`));
     const text = JSON.stringify([findings, notes]);
     expect(engine).toBe("interned");
     expect(["MetEarly", "MetLate", "Unmet"].filter((name) => text.includes(name))).toEqual(["Unmet"]);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
+import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../tla/packed/modules.js";
 import { CODES, checkForced } from "./both.js";
@@ -61,12 +61,12 @@ test.each<[string, Trap, outcome: string, states: number, isLowered: boolean]>([
     Inv == ${invariant}`;
   const config = `INVARIANT Inv CHECK_DEADLOCK ${checksDeadlock ? "TRUE" : "FALSE"}`;
   for (const code of CODES) {
-    const { claims, faults, findings, counts, engine } = toReleasedCheck(
+    const { claims, faults, findings, counts, engine } = byGroup(
       await checkForced(() => modelOf(body, config, { countsWitnesses: trap.countsWitnesses }), {}, code),
     );
     const staysLowered = isLowered || (code === "interning" && trap.countsWitnesses === true);
     const failed = claims.filter(({ status }) => status === "fails").map(({ name }) => name);
-    const found = [...failed, ...faults.map(({ fault }) => fault.kind), ...findings.map(({ kind }) => kind)];
+    const found = [...failed, ...faults.map(({ fault }) => fault.kind), ...findings.map(({ code }) => code)];
     expect([found.join(), counts.states, engine.isLowered === true], code).toEqual([outcome, states, staysLowered]);
   }
 });

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { assumedBy } from "../../../src/engine/assumed.js";
 import { type CheckOptions, check, compile, format, formatReport } from "../../../src/index.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
@@ -31,7 +32,7 @@ test.each(revealingSeeds(0, 2, 70))("a random spec has the verdicts of the oracl
 test("each of six kinds of message arrives", async () => {
   const result = await check(modelOf(frames(6)));
   expect(statusesOf(result).Arrives).toBe("holds");
-  expect(result.assumes?.fairLoss).toEqual(["wire"]);
+  expect(assumedBy(result).fairLoss).toEqual(["wire"]);
   expect(formatReport(result)).toContain("Liveness assumes fair loss in wire.");
 });
 

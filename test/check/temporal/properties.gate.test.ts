@@ -1,6 +1,9 @@
 import { describe, expect, test } from "vitest";
+import { emptiedClaimOf } from "../../../src/engine/finding.js";
+import { subjectOf } from "../../../src/engine/remark.js";
 import { type CheckResult, type ClaimResult, check, compile } from "../../../src/index.js";
 import { readerFor, textOf } from "../../support/models.js";
+import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 
 useSmallBatches();
@@ -183,8 +186,10 @@ describe("formulas", () => {
 
 describe("findings", () => {
   const found = async (property: string) =>
-    (await checked(clock(property))).findings.flatMap((finding) =>
-      "text" in finding ? [`${finding.kind}: ${finding.text}`] : [],
+    byGroup(await checked(clock(property))).findings.flatMap((finding) =>
+      emptiedClaimOf(finding)
+        ? [`${finding.code}: ${clock(property).slice(finding.span.start, finding.span.end)}`]
+        : [],
     );
 
   test.each([
@@ -249,9 +254,9 @@ describe("findings", () => {
     ["step invariant Claim: x' == x or x' != x + 7", false],
     ["invariant Claim: forall a, b, c, d in 0..9: x != a + b + c + d + 100", false],
   ])("of claims about states and steps: %s", async (claim, isTold) => {
-    const { findings } = await checked(clock("true").replace(/property.*/, claim));
-    const told = findings.filter(({ kind }) => kind === "true of every behaviour");
-    expect(told.map((finding) => "claim" in finding && finding.claim)).toEqual(isTold ? ["Claim"] : []);
+    const { findings } = byGroup(await checked(clock("true").replace(/property.*/, claim)));
+    const told = findings.filter(({ code }) => code === "true of every behaviour");
+    expect(told.map(emptiedClaimOf)).toEqual(isTold ? ["Claim"] : []);
   });
 
   test.each([
@@ -267,15 +272,17 @@ action Move(n in 1..5) { when n <= 3 and x != n  x := n }
 action Rest { x := x }
 fairness weak: ${group}
 property Claim: always (x == 0 => eventually (x >= 0))`;
-    const found = (await checked(text)).findings.filter(({ kind }) => kind === "fair to nothing");
-    expect(found.map((finding) => ("name" in finding ? `${finding.kind}: ${finding.name}` : ""))).toEqual(findings);
+    const found = byGroup(await checked(text)).findings.filter(({ code }) => code === "fair to nothing");
+    expect(found.map((finding) => `${finding.code}: ${subjectOf(finding)}`)).toEqual(findings);
   });
 
   test("of step invariants that say nothing", async () => {
-    const { findings } = await checked(
-      clock("true ~> true").replace(/property.*/, "step invariant Claim: x > 3 => x' > x"),
+    const { findings } = byGroup(
+      await checked(clock("true ~> true").replace(/property.*/, "step invariant Claim: x > 3 => x' > x")),
     );
-    expect(findings.flatMap((finding) => ("text" in finding ? [finding.text] : []))).toEqual(["x > 3"]);
+    expect(findings.filter(emptiedClaimOf)).toMatchObject([
+      { message: expect.stringContaining("`x > 3` is never true") },
+    ]);
   });
 });
 

@@ -1,14 +1,15 @@
 import { describe, expect, test } from "vitest";
 import type { CheckOptions } from "../../../src/check/options.js";
-import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
+import { emptiedClaimOf } from "../../../src/engine/finding.js";
 import { type CheckResult, check as checkModel, compile } from "../../../src/index.js";
 import { checkWith } from "../../support/check-with.js";
 import { type DrawnModel, engineOf, modelOf } from "../../support/engine.js";
+import { byGroup } from "../../support/remarks.js";
 import { sameResults } from "../../support/same-results.js";
 import { modelOf as modelOfText } from "../../support/spec.js";
 
 const check = (drawn: DrawnModel, options: CheckOptions = {}): Promise<CheckResult> =>
-  checkWith(engineOf(drawn), modelOf(drawn), options).then(toReleasedCheck);
+  checkWith(engineOf(drawn), modelOf(drawn), options);
 
 const told = ({ claims }: CheckResult) =>
   claims.slice(1).map(({ name, status, reason, trace, within }) => ({
@@ -243,8 +244,8 @@ step invariant Three: (forall p in Proc: m[p]' == 3) => false`);
       ["step invariant Keys", "key"],
       ["step invariant Divides", "division"],
     ]);
-    expect(generated.findings.map((each) => [each.kind, "claim" in each && each.claim])).toEqual([
-      ["step changes nothing", false],
+    expect(byGroup(generated).findings.map((each) => [each.code, emptiedClaimOf(each)])).toEqual([
+      ["step changes nothing", undefined],
       ["left side never true", "Three"],
     ]);
   }

@@ -181,12 +181,12 @@ it("shows an unknown remark of each level at its place", async () => {
   const text = "spec S  var x: 0..2 = 0  action A { x := 1 - x }  invariant Low: x < 2";
   const { model } = compile(text);
   if (model === undefined) throw new Error("the spec has errors");
-  const ownRemarks = inventRemarks(["Low"], { start: 8, end: 11 });
+  const general = inventRemarks(["Low"], { start: 8, end: 11 });
   const spec = { file: "s.steps", text, files: {}, model: undefined, constants: {} };
-  const { diagnostics } = reportOf(replaceRemarks("worded", await check(model), ownRemarks), model, spec, "file:///s");
+  const { diagnostics } = reportOf(replaceRemarks("general", await check(model), general), model, spec, "file:///s");
   const range = { start: positionOf(text, "var") };
   expect(diagnostics).toMatchObject(
-    ownRemarks.map(({ level, message }) => ({ message, range, severity: ["doubt", "open"].includes(level) ? 2 : 3 })),
+    general.map(({ level, message }) => ({ message, range, severity: ["doubt", "open"].includes(level) ? 2 : 3 })),
   );
 });
 

@@ -1,12 +1,14 @@
 import { expect, it } from "vitest";
-import type { Finding } from "../../../src/engine/finding.js";
-import { type AnyRemark, type Caveat, remarkOn } from "../../../src/engine/remark.js";
+import { findingOn } from "../../../src/engine/finding.js";
+import { noteOn } from "../../../src/engine/note.js";
+import { type Remark, remarkOn } from "../../../src/engine/remark.js";
+import { type Caveat, remarksOnCaveat } from "../../../src/engine/remarks/caveat.js";
 import { joinRemarks, listNew } from "../../../src/engine/remarks/join.js";
 
 const at = (start: number) => ({ start, end: start + 1 });
 const onGhost = (claims: string[], start = 1, message = "reads g") =>
   remarkOn("program reads a ghost", { claims, span: at(start), message });
-const untaken = (name: string): Finding => ({ code: "step never taken", name, span: at(1) });
+const untaken = (name: string): Remark => findingOn("step never taken", { name, span: at(1) });
 
 it("keeps the order of the first list, and appends only what is new", () => {
   const [a, b, c] = [untaken("A"), untaken("B"), untaken("C")];
@@ -28,25 +30,23 @@ it.each([[["B"]], [["A", "B"]]])("a remark on %j is covered only at the same pla
 });
 
 it("tells apart the growing parts of one variable", () => {
-  const growth = (part: string): AnyRemark => ({ code: "variable grows", name: "s", part, message: "", span: at(1) });
+  const growth = (part: string): Remark => noteOn("variable grows", { name: "s", part, message: "", span: at(1) });
   expect(listNew([growth("s.a"), growth("s.b")], [growth("s.a")])).toEqual([growth("s.b")]);
 });
 
 it("takes an unreached label for the untaken step that it is under a constraint", () => {
-  expect(listNew([{ code: "label never reached", name: "A", span: at(1) }], [untaken("A")])).toEqual([]);
+  expect(listNew([findingOn("label never reached", { name: "A", span: at(1) })], [untaken("A")])).toEqual([]);
 });
 
-it("does not take a hidden race for an untaken step, or a note for the remark with its trace", () => {
-  const about = { name: "A", span: at(1), message: "a race" };
-  const later: AnyRemark[] = [
-    { code: "hidden race", hiddenFrom: ["I"], ...about },
-    remarkOn("possible hidden race", { claims: ["A"], span: at(1), message: "a race" }),
-  ];
-  expect(listNew(later, [untaken("A"), { code: "possible hidden race", ...about }])).toEqual(later);
+it("does not take a note for the remark with its trace", () => {
+  const about = { span: at(1), message: "a race" };
+  const later = [remarkOn("possible hidden race", { ...about, claims: ["A"], evidence: { claims: [], faults: [] } })];
+  expect(listNew(later, [untaken("A"), noteOn("possible hidden race", { ...about, name: "A" })])).toEqual(later);
 });
 
-it("keeps one caveat of each code", () => {
-  const crash: Caveat = { code: "crash at done", claims: [], faults: [] };
-  const call: Caveat = { ...crash, code: "label at a call" };
-  expect(joinRemarks([crash], [{ ...crash, size: "N = 2" }, call])).toEqual([crash, call]);
+it("keeps the remarks of one search for each caveat", () => {
+  const caveat = (code: Caveat["code"], reason: string) =>
+    remarksOnCaveat({ code, claims: [], faults: [], undecided: { claims: ["A"], reason } });
+  const [crash, call] = [caveat("crash at done", "first"), caveat("hidden race", "first")];
+  expect(joinRemarks(crash, [...caveat("crash at done", "later"), ...call])).toEqual([...crash, ...call]);
 });

@@ -2,7 +2,6 @@ import { describe, expect, it } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
 import type { Outline } from "../../../src/engine/outline.js";
-import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import { causality, compile, formatReport } from "../../../src/index.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
 import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
@@ -14,8 +13,8 @@ async function failureOf(compiled: { readonly model: Outline | undefined }) {
   const figure = present(figureOf(result));
   const { causality: drawn, bands = [], facts = [] } = storyOf(figure.trace, model, figure);
   return {
-    full: formatReport(toReleasedCheck(result), { model, full: true }),
-    text: formatReport(toReleasedCheck(result), { model }),
+    full: formatReport(result, { model, full: true }),
+    text: formatReport(result, { model }),
     plainColumns: causality(figure.trace, model).columns,
     columns: drawn.columns,
     red: bands.flatMap(({ column, isFault }) => (isFault ? present(drawn.columns[column]) : [])),

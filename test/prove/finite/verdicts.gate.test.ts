@@ -1,5 +1,4 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { toReleasedProof } from "../../../src/engine/remarks/released-fields.js";
 import type { ProverOptions } from "../../../src/prove/options.js";
 import { Problem } from "../../../src/prove/problem.js";
 import { prove } from "../../../src/prove/prove.js";
@@ -8,6 +7,7 @@ import { cutShort } from "../../../src/prove/report/partial-result.js";
 import { describeVerdict } from "../../../src/prove/report/verdicts.js";
 import type { ProofProgress, ProofResult } from "../../../src/prove/result.js";
 import { proveTla } from "../../../src/prove/tla/prove-tla.js";
+import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { AMPLE_SECONDS, testSolver } from "../support.js";
 import { guardedBy, moduleOf, SKIPPED_BY_CHECK } from "./support.js";
@@ -68,11 +68,11 @@ describe("a finite spec", () => {
       process P { var acked: bool = false  a: acked := true  on crash { lost := acked  goto a } }`;
     const known: ProofResult[] = [];
     const result = await proofOf(spec, { spareSeconds: 0, onProgress: (each) => known.push(each.result) });
-    expect(toReleasedProof(result)).toMatchObject({
+    expect(byGroup(result)).toMatchObject({
       claims: [{ method: "search" }],
-      crashCaveats: [{ claims: [{ name: "Kept" }] }],
+      caveats: [{ evidence: { claims: [{ name: "Kept" }] } }],
     });
-    expect(known.map(toReleasedProof).find(({ status }) => status === "proved")?.crashCaveats).toHaveLength(1);
+    expect(known.map(byGroup).find(({ status }) => status === "proved")?.caveats).toHaveLength(1);
   });
 });
 

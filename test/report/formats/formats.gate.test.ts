@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { Source } from "../../../src/base/source.js";
 import type { Datum } from "../../../src/engine/datum.js";
+import { findingOn } from "../../../src/engine/finding.js";
 import type { Trace } from "../../../src/engine/result.js";
 import { formatItf } from "../../../src/report/formats/itf.js";
 import { formatJson } from "../../../src/report/formats/json.js";
@@ -31,9 +32,9 @@ describe("JSON", () => {
       { fault: { message: "m", kind: "range", span, parts: [] }, during: "A", step: step("A", []), trace: mutexTrace },
     ],
     remarks: [
-      { code: "left side never true", claim: "I", text: "x", span },
-      { code: "no claim depends on", what: "channel", name: "c", span },
-      { code: "cut off by a constraint", name: "C", outside: 3, span },
+      findingOn("left side never true", { name: "I", text: "x", span }),
+      findingOn("no claim depends on", { what: "channel", name: "c", span }),
+      findingOn("cut off by a constraint", { name: "C", outside: 3, span }),
     ],
     constraints: [{ name: "C", outside: 3, example: mutexTrace }],
     claims: [claim("I", "holds within", { within: ["C"], span, doc: "d", reason: "r" })],

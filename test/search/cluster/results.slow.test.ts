@@ -4,11 +4,11 @@ import { WITHOUT_GRAPH } from "../../../src/check/cluster-search.js";
 import type { CheckOptions } from "../../../src/check/options.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
 import type { Outline } from "../../../src/engine/outline.js";
-import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
 import { compile } from "../../../src/steps/compile.js";
 import { checkOnLocalCluster, MemoryStore } from "../../support/local-cluster.js";
+import { byGroup } from "../../support/remarks.js";
 import { checkLocally, expectSameOnCluster } from "../../support/same-on-cluster.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
@@ -201,7 +201,7 @@ Counted == TLCGet("distinct") = 0`;
   test("has the warnings of the workers among its findings", async () => {
     const body =
       "VARIABLES x, f\nInit == x = 1 /\\ f = <<0, 0>>\nNext == x' = (x % 3) + 1 /\\ f' = [f EXCEPT ![x] = 1]";
-    expect(toReleasedFields(await same(tla(body, ""))).findings).toMatchObject([{ kind: "update outside domain" }]);
+    expect(byGroup(await same(tla(body, ""))).findings).toMatchObject([{ code: "update outside domain" }]);
   });
 
   test.each([true, false])("leaves a search up to a false SYMMETRY at once (continue: %s)", async (mayContinue) => {
@@ -236,8 +236,8 @@ Counted == TLCGet("distinct") = 0`;
   ])("reports a random constant only if it is read: at x = %i", async (x, codes) => {
     const next = `Next == x' = (x + 1) % 4 /\\ (x = ${x} => N > 0)`;
     const model = tla(`VARIABLE x\nN == RandomElement(1..9)\nInit == x = 0\n${next}`, "");
-    const { ownRemarks = [] } = toReleasedFields(await checkOnLocalCluster(model, {}, { partitions: 2 }));
-    expect(ownRemarks.map(({ code }) => code)).toEqual(codes);
+    const { general } = byGroup(await checkOnLocalCluster(model, {}, { partitions: 2 }));
+    expect(general.map(({ code }) => code)).toEqual(codes);
   });
 
   test("goes on after a later Print, and is refused only if another effect runs", async () => {

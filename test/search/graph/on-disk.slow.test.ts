@@ -3,6 +3,7 @@ import { type CheckOptions, check, compile, type Disk, DiskError } from "../../.
 import { StateJoin } from "../../../src/search/graph/state-join.js";
 import { GraphMemory } from "../../../src/search/storage/graph-memory.js";
 import { PAGE_BYTES } from "../../../src/search/storage/page-pool.js";
+import { byGroup } from "../../support/remarks.js";
 import { Shelf } from "../../support/shelf.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 
@@ -24,7 +25,7 @@ ${claims}`;
 async function checked(text: string, options: CheckOptions) {
   const { model, diagnostics } = compile(text, { read: () => wheel });
   if (model === undefined) throw new Error(JSON.stringify(diagnostics));
-  const { status, cut, counts, claims, findings } = await check(model, { engine: "generated", ...options });
+  const { status, cut, counts, claims, findings } = byGroup(await check(model, { engine: "generated", ...options }));
   return { status, cut, counts, claims, findings };
 }
 

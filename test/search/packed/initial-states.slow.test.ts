@@ -4,7 +4,6 @@ import { present } from "../../../src/base/present.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import type { CheckOptions, Progress } from "../../../src/check/options.js";
 import type { Outline } from "../../../src/engine/outline.js";
-import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { formatReport } from "../../../src/index.js";
 import { languageOf } from "../../../src/languages.js";
@@ -126,7 +125,7 @@ test.each([
   expect(shown[0]?.states).toBeGreaterThan(0);
   expect(shown[0]?.states).toBeLessThan(states);
   expect(result).toMatchObject({ status: "incomplete", isCutAmongInitial: true, counts: { initial: states } });
-  const report = formatReport(toReleasedCheck(result));
+  const report = formatReport(result);
   const count = states.toLocaleString("en-US");
   expect(report).toContain(heading);
   expect(report).toMatch(/undecided: .*not every state was visited/);

@@ -2,7 +2,6 @@ import { closeSync, openSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import type { CheckOptions } from "../../../src/check/options.js";
-import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import { SpillFiles } from "../../../src/node/spill-files.js";
 import type { PackedOptions } from "../../../src/search/packed/options.js";
 import type { PackedSearch } from "../../../src/search/packed/search.js";
@@ -67,11 +66,7 @@ async function checked(options: CheckOptions, packed: Omit<PackedOptions, "from"
     const search = new CompiledSearch(engine, compiled, { ...limits, ...packed, sizes });
     return { search, engine: { name: "generated", refused: undefined } };
   });
-  return JSON.stringify(
-    toReleasedCheck(result),
-    (key, value) => (key === "seconds" || key === "spilled" ? undefined : value),
-    1,
-  );
+  return JSON.stringify(result, (key, value) => (key === "seconds" || key === "spilled" ? undefined : value), 1);
 }
 
 test.each([{}, { continue: true }, { maxStates: 333 }])("counts and traces stay the same: %o", async (options) => {

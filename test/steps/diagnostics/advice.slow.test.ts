@@ -8,7 +8,6 @@ import { memory } from "../../../src/doubts/memory/doubt.js";
 import { listRemarks } from "../../../src/engine/remark.js";
 import { createStepper } from "../../../src/explore/stepper.js";
 import { steps } from "../../../src/languages.js";
-import { formatFinding } from "../../../src/report/findings.js";
 import { compile } from "../../../src/steps/compile.js";
 import { unknownRun } from "../../../src/steps/errors/runs.js";
 import type { Model } from "../../../src/steps/model.js";
@@ -112,13 +111,13 @@ async function messagesAbout(files: string): Promise<{ all: string[]; failures: 
   ];
   const unmet = model.chosen ? compareExpectations(result, model.chosen).map(({ message }) => message ?? "") : [];
   const advice = [
-    ...listRemarks("worded", result).flatMap(
+    ...listRemarks("general", result).flatMap(
       ({ repair, code, message }) => repair?.advice ?? (code === "program reads a ghost" ? message : []),
     ),
     ...result.claims.flatMap(({ name, trace }) => (trace && memory.adviseOnViolation?.(model, name, trace)) ?? []),
   ];
   return {
-    all: [...said, ...failures, ...listRemarks("finding", result).map(formatFinding), ...advice, ...unmet],
+    all: [...said, ...failures, ...listRemarks("finding", result).map(({ message }) => message), ...advice, ...unmet],
     failures,
   };
 }

@@ -6,7 +6,7 @@ import { modelOf } from "../../support/spec.js";
 /** Names of what no claim of the spec depends on. */
 function names(...lines: string[]) {
   return findUnrelated(modelOf(`spec S\n${lines.join("\n")}`)).map((finding) =>
-    finding.code === "no claim depends on" ? `${finding.what} ${finding.name}` : finding.code,
+    finding.code === "no claim depends on" ? finding.message.replace("no claim depends on the ", "") : finding.code,
   );
 }
 

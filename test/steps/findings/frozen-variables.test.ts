@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
+import { emptiedClaimOf } from "../../../src/engine/finding.js";
 import { check } from "../../../src/index.js";
+import { byGroup } from "../../support/remarks.js";
 import { modelOf } from "../../support/spec.js";
 
 async function remarksOf(statement: string, claim: string): Promise<readonly string[]> {
@@ -12,11 +14,11 @@ async function remarksOf(statement: string, claim: string): Promise<readonly str
     var lost: Key -> bool = [k in Key: false]
     action Next { x := (x + 1) mod 2  phase := busy  ${statement} }
     invariant C: ${claim}`);
-  const { status, findings, notes = [] } = await check(model, { engine: "reference" });
+  const { status, findings, notes } = byGroup(await check(model, { engine: "reference" }));
   expect(status).toBe("holds");
   return [
-    ...findings.flatMap((each) => ("claim" in each ? each.kind : [])),
-    ...notes.flatMap(({ weakness }) => weakness ?? []),
+    ...findings.flatMap((each) => (emptiedClaimOf(each) ? each.code : [])),
+    ...notes.flatMap(({ code, claims }) => (claims.length > 0 ? code : [])),
   ];
 }
 

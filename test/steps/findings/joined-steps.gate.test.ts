@@ -2,7 +2,9 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { checkClaims } from "../../../src/check/check-claims.js";
 import { applyEdits } from "../../../src/engine/crash-caveat.js";
+import { caveatCodeOf } from "../../../src/engine/remarks/caveat.js";
 import { type CompileOptions, check, compile } from "../../../src/index.js";
+import { byGroup } from "../../support/remarks.js";
 
 const LOCK = `var owner: 0..2 = 0
 procedure acquire(me: 1..2) { take: when owner == 0  owner := me }
@@ -37,8 +39,11 @@ async function examine(text: string, options?: CompileOptions) {
   const model = modelOf(text, options);
   const result = await check(model, { engine: "reference" });
   expect(result.status).toBe("holds");
-  const places = result.findings.flatMap((each) => ("hiddenFrom" in each ? model.source.slice(each.span) : []));
-  return { ...result, places, model };
+  const places = byGroup(result).findings.flatMap((each) =>
+    each.code === "hidden race" ? model.source.slice(each.span) : [],
+  );
+  const [race] = byGroup(result).caveats.filter((each) => caveatCodeOf(each) === "hidden race");
+  return { ...byGroup(result), places, race, model };
 }
 
 describe("code that runs in a step of another body", () => {
@@ -59,9 +64,10 @@ describe("code that runs in a step of another body", () => {
     [nodes(RACE, "invariant C: Node(1).leads => 2 div owner == 2"), "leads := false"],
   ])("hides a race in %j", async (declarations, place) => {
     const text = `spec T\n${LOCK}${declarations}`;
-    const { places, callCaveat } = await examine(text);
+    const { places, race } = await examine(text);
     expect(places).toEqual([place]);
-    const { claims, faults, repair } = present(callCaveat);
+    const { evidence, repair } = present(race);
+    const { claims, faults } = present(evidence);
     const repaired = await checkClaims(modelOf(applyEdits(text, present(repair).edits)), { engine: "reference" });
     expect(repaired.status).toBe("fails");
     expect((repaired.faults[0] ?? repaired.claims[1])?.trace).toEqual(present(claims[0] ?? faults[0]).trace);
@@ -78,15 +84,15 @@ describe("code that runs in a step of another body", () => {
 fair process P { var ok: bool = false  start: skip  while not ok { ok := rpc() } }
 fairness weak: P.rpc.reply\nproperty C: eventually P.ok`,
   ])("hides nothing in %j", async (declarations) => {
-    const { places, callCaveat } = await examine(`spec T\n${LOCK}${declarations}`);
-    expect([places, callCaveat]).toEqual([[], undefined]);
+    const { places, race } = await examine(`spec T\n${LOCK}${declarations}`);
+    expect([places, race]).toEqual([[], undefined]);
   });
 
   it("is a note if the claim holds once its `at` names the new label", async () => {
     const claim = "invariant C: Node(1).leads and not Node(1) at release => owner == 1";
     const { places, notes } = await examine(`spec T\n${LOCK}${nodes(RACE, claim)}`);
     expect(places).toEqual([]);
-    expect(notes).toMatchObject([{ name: "C", message: expect.stringContaining("would fail with a label") }]);
+    expect(notes).toMatchObject([{ claims: ["C"], message: expect.stringContaining("would fail with a label") }]);
   });
 
   it("is found beside a refinement whose abstract spec has the same labels", async () => {
@@ -98,36 +104,38 @@ fairness weak: P.rpc.reply\nproperty C: eventually P.ok`,
     ["start: work()", { claims: [{ kind: "deadlock" }], faults: [] }],
     ["start: assert owner == 0  work()", { claims: [], faults: [{ fault: { kind: "assert" } }] }],
   ])("hides the effect of a crash that reads it, with %j", async (start, caveat) => {
-    const { places, callCaveat } = await examine(
+    const { places, race } = await examine(
       `spec T\n${LOCK}
 procedure work() { var owns: bool = false  begin: acquire(1)  owns := true  free: owner := 0 }
 process P { ${start}  end: skip  on crash { if P.work.owns { owner := 0 }  goto start } }`,
       { checksDeadlock: caveat.faults.length === 0 },
     );
     expect(places).toEqual(["owns := true"]);
-    expect(callCaveat).toMatchObject(caveat);
+    expect(race?.evidence).toMatchObject(caveat);
   });
 
   it("changes no count, and has one result in both engines", async () => {
-    const { model, counts, findings, callCaveat } = await examine(`spec T\n${LOCK}${nodes(RACE)}`);
+    const { model, counts, remarks } = await examine(`spec T\n${LOCK}${nodes(RACE)}`);
     expect((await checkClaims(model)).counts).toEqual(counts);
-    expect(await check(model, { engine: "generated" })).toMatchObject({ counts, findings, callCaveat });
+    expect(await check(model, { engine: "generated" })).toMatchObject({ counts, remarks });
   });
 
   it("is searched with the chosen model, its constants, and labels in imported files", async () => {
     const claim = "invariant C: A + B < 2 or not (Node(1).leads and Node(2).leads)";
     const text = `spec T\nimport "down.steps"\nconst A = 0\nconst B = 0\n${LOCK}${nodes("stepDown(owner, leads)", claim)}
 model first { holds C }\nmodel second with A = 1 { holds C }`;
-    expect((await examine(text, { model: "second" })).callCaveat).toBeUndefined();
-    const { places, callCaveat } = await examine(text, { model: "second", constants: { B: "1" } });
+    expect((await examine(text, { model: "second" })).race).toBeUndefined();
+    const { places, race } = await examine(text, { model: "second", constants: { B: "1" } });
     expect(places).toEqual(["flag := free(o)"]);
-    expect(callCaveat?.repair?.advice).toContain("in line 2 of down.steps");
+    expect(race?.repair?.advice).toContain("in line 2 of down.steps");
   });
 
   it("says so if a limit ends the second search", async () => {
     const { model, counts } = await examine(`spec T\n${LOCK}${nodes("leads := false  release()")}`);
-    const { status, callCaveat } = await check(model, { engine: "reference", maxStates: counts.states });
+    const { status, caveats } = byGroup(await check(model, { engine: "reference", maxStates: counts.states }));
     expect(status).toBe("holds");
-    expect(callCaveat).toMatchObject({ claims: [], undecided: { claims: ["C"], cut: { kind: "max-states" } } });
+    expect(caveats).toMatchObject([
+      { code: "hidden race undecided", claims: ["C"], details: { cut: { kind: "max-states" } } },
+    ]);
   });
 });

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { check } from "../../../src/index.js";
+import { byGroup } from "../../support/remarks.js";
 import { modelOf } from "../../support/spec.js";
 
 /* The test for a tautology knows that a value equals at most one literal. That must not cost a doubling for each. */
@@ -9,7 +10,7 @@ const LISTED = Array.from({ length: 40 }, (_, value) => `x == ${value}`).join(" 
 async function findingsOn(claim: string): Promise<string[]> {
   const result = await check(modelOf(`spec Ring\nvar x: 0..99 = 0\nfair action Up { x := (x + 1) mod 40 }\n${claim}`));
   expect(result.status).toBe("holds");
-  return result.findings.map(({ kind }) => kind);
+  return byGroup(result).findings.map(({ code }) => code);
 }
 
 test("a claim can compare one value with many literals", async () => {

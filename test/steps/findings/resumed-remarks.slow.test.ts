@@ -2,6 +2,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { check } from "../../../src/index.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
+import { byGroup } from "../../support/remarks.js";
 import { modelOf } from "../../support/spec.js";
 
 test.each([
@@ -26,10 +27,10 @@ test.each([
   const keep = ({ head, pieces }: Snapshot) =>
     all.push({ head: structuredClone(head), bytes: Buffer.concat([...pieces()]) });
   const whole = await check(model, { engine: "generated", keeper: { due: () => true, keep } });
-  expect(whole).toMatchObject({ status: "holds", ownRemarks: [{ code }, { code: "depends on atomicity" }] });
+  expect(byGroup(whole)).toMatchObject({ status: "holds", general: [{ code }, { code: "depends on atomicity" }] });
   expect(all.length).toBeGreaterThan(0);
   for (const saved of all) {
-    const { status, ownRemarks } = await check(model, { engine: "generated", from: restored(saved) });
-    expect([status, ownRemarks]).toEqual(["holds", whole.ownRemarks]);
+    const { status, general } = byGroup(await check(model, { engine: "generated", from: restored(saved) }));
+    expect([status, general]).toEqual(["holds", byGroup(whole).general]);
   }
 });

@@ -72,8 +72,8 @@ describe("a broadcast", () => {
         process P { a: for j in Node { ${label} send true to c[j] }  on crash { goto done } }
         invariant Agree: P at done => forall i, j in Node: c[i] == c[j]`);
     const remark = { code: BROADCAST, level: "caveat", claims: ["deadlock", "Agree"] };
-    expect(await check(await specWith(""))).toMatchObject({ status: "holds", ownRemarks: [remark] });
-    expect(await simulate(await specWith(""), { seed: 1 })).toMatchObject({ ownRemarks: [{ code: BROADCAST }] });
+    expect(await check(await specWith(""))).toMatchObject({ status: "holds", remarks: [remark] });
+    expect(await simulate(await specWith(""), { seed: 1 })).toMatchObject({ remarks: [{ code: BROADCAST }] });
     expect((await check(await specWith("b:"))).status).toBe("fails");
   });
 });

@@ -4,10 +4,9 @@ import { present } from "../../../src/base/present.js";
 import type { InternalOptions, Progress } from "../../../src/check/options.js";
 import { ForcedBranches } from "../../../src/check/temporal/forced-branches.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
-import { listRemarks } from "../../../src/engine/remark.js";
-import { toReleasedCheck, toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
+import { listRemarks, subjectOf } from "../../../src/engine/remark.js";
 import { compile } from "../../../src/index.js";
-import { formatFinding } from "../../../src/report/findings.js";
+import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 
 useSmallBatches();
@@ -23,12 +22,12 @@ const HEAD = "spec T\nvar x: 0..2 = 0\nvar flag: bool = true\nproperty Set: even
 /** Requires that `Set` holds, and that both engines find the same. */
 async function branchesIn(declarations: string, options: InternalOptions = {}): Promise<string[]> {
   const model = modelOf(HEAD + declarations);
-  const { status, findings, notes } = toReleasedCheck(await check(model, { ...options, engine: "reference" }));
+  const { status, findings, notes } = byGroup(await check(model, { ...options, engine: "reference" }));
   expect(status).toBe("holds");
   const compiled = await check(model, { ...options, engine: "generated" });
-  expect([toReleasedFields(compiled).findings, toReleasedFields(compiled).notes]).toEqual([findings, notes]);
+  expect([byGroup(compiled).findings, byGroup(compiled).notes]).toEqual([findings, notes]);
   return findings.flatMap((each) =>
-    each.kind === "fair branch only stutters" ? `${each.name} ${model.source.slice(each.span)}` : [],
+    each.code === "fair branch only stutters" ? `${subjectOf(each)} ${model.source.slice(each.span)}` : [],
   );
 }
 
@@ -113,8 +112,8 @@ describe("a branch of a fair step that only stutters", () => {
 
   it("is found in a part of the states", async () => {
     const model = modelOf(`${HEAD}${retry(CALL)}var n: int = 0\naction Count { n += 1 }`);
-    const { findings } = toReleasedFields(await check(model, { maxStates: 50 }));
-    expect(findings).toMatchObject([{ name: "C.rpc.call", claims: ["Set"] }]);
+    const { findings } = byGroup(await check(model, { maxStates: 50 }));
+    expect(findings).toMatchObject([{ details: { name: "C.rpc.call" }, claims: ["Set"] }]);
   });
 
   it.each([
@@ -132,9 +131,9 @@ describe("a branch of a fair step that only stutters", () => {
     const controller = new AbortController();
     const onProgress = ({ activity }: Progress) => activity === ACTIVITY && controller.abort();
     const options: InternalOptions = { engine, isSupervised: true, onProgress, signal: controller.signal };
-    const ownRemarks = [{ code: "variant unfinished", level: "open", claims: ["Set"] }];
+    const general = [{ code: "variant unfinished", level: "open", claims: ["Set"] }];
     const result = await check(modelOf(HEAD + process(STAY)), options);
-    expect(toReleasedCheck(result)).toMatchObject({ status: "holds", cut: undefined, ownRemarks });
+    expect(byGroup(result)).toMatchObject({ status: "holds", cut: undefined, general });
   });
 
   it("is left undecided if the compiled engine refuses", async () => {
@@ -142,8 +141,8 @@ describe("a branch of a fair step that only stutters", () => {
       throw new Unsupported("steps", undefined);
     });
     onTestFinished(() => find.mockRestore());
-    const ownRemarks = [{ code: "forced branch undecided", level: "caveat", claims: ["Set"] }];
-    expect(toReleasedCheck(await check(modelOf(HEAD + process(STAY))))).toMatchObject({ status: "holds", ownRemarks });
+    const general = [{ code: "forced branch undecided", level: "caveat", claims: ["Set"] }];
+    expect(byGroup(await check(modelOf(HEAD + process(STAY))))).toMatchObject({ status: "holds", general });
   });
 
   it.each([true, false])("is found for a refinement, with symmetry %s", async (symmetry) => {
@@ -151,8 +150,8 @@ describe("a branch of a fair step that only stutters", () => {
     const steps = `type Id = symmetric 2\nfair process P(i in Id) { a: ${STAY}  b: x := 1 }`;
     const { model } = compile(`${HEAD}${steps}\nrefines Goal from "goal.steps" with { x = x }`, { read });
     for (const engine of ["reference", "generated"] as const) {
-      const { findings } = toReleasedFields(await check(present(model), { engine, symmetry }));
-      expect(findings.at(-1)).toMatchObject({ name: "P.a", claims: ["Set", "Goal"] });
+      const { findings } = byGroup(await check(present(model), { engine, symmetry }));
+      expect(findings.at(-1)).toMatchObject({ details: { name: "P.a" }, claims: ["Set", "Goal"] });
     }
   });
 
@@ -174,8 +173,10 @@ property Served: forall i in 0..1: P(i) at wait ~> P(i) at cs
     const { served, findings } = await outcomeOf(alternation);
     const instead = "fairness weak(i in 0..1): P(i) when not P(i) at away";
     expect(served).toBe("holds");
-    expect(findings).toMatchObject([{ code: "fair branch only stutters", name: "P.away", instead }]);
-    expect(formatFinding(present(findings[0]))).toContain("without which Served would fail");
+    expect(findings).toMatchObject([
+      { code: "fair branch only stutters", details: { name: "P.away" }, message: expect.stringContaining(instead) },
+    ]);
+    expect(findings[0]?.message).toContain("without which Served would fail");
     for (const repaired of [
       alternation.replace("goto away }", "goto done }"),
       alternation.replace("fair ", "") + instead,

@@ -7,6 +7,7 @@ import { typeName } from "../../../src/typed/ir/ir.js";
 import { graph, run } from "../../support/meaning.js";
 import { expectOutcome, specOf } from "../../support/outcome.js";
 import { refinementVerdict } from "../../support/refinement.js";
+import { byGroup } from "../../support/remarks.js";
 import { modelOf } from "../../support/spec.js";
 
 const PERIODS = `spec Periods
@@ -29,7 +30,7 @@ def factorial(n) = if n == 0 then 1 else n * factorial(n - 1)
 describe("a bound", () => {
   it("can use a constant that is computed", async () => {
     expect(await graph(PERIODS)).toBe("3 0 1");
-    expect((await run(PERIODS)).findings).toEqual([]);
+    expect(byGroup(await run(PERIODS)).findings).toEqual([]);
   });
 
   it.each([

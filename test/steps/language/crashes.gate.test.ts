@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { check, compile, format, formatReport, Source, simulate, stateGraph } from "../../../src/index.js";
 import { formatStep } from "../../../src/report/step.js";
+import { byGroup } from "../../support/remarks.js";
 import { engineOf, modelOf, onlyInitial } from "../../support/spec.js";
 import { checkWithBoth, statusesOf } from "../../support/statuses.js";
 
@@ -95,8 +96,8 @@ describe("on crash", () => {
   });
 
   it("does not hide that the code of a label never runs", async () => {
-    const { notes = [] } = await checkWithBoth(
-      specOf("process P { a: when x == 2  on crash { x := 1  goto done } } done when true"),
+    const { notes } = byGroup(
+      await checkWithBoth(specOf("process P { a: when x == 2  on crash { x := 1  goto done } } done when true")),
     );
     expect(notes.map(({ message }) => message)).toEqual(["P never takes the step at `a`"]);
   });

@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { checkWithBoth, statusesOf } from "../../support/statuses.js";
 
@@ -68,8 +69,8 @@ it("a lasso names the values for which a group is fair", async () => {
 });
 
 it("a group whose steps all stutter is a finding", async () => {
-  const { findings } = await checkWithBoth(notify("fairness weak: Sleep(_) when asleep' == asleep"));
-  expect(findings.map(({ kind }) => kind)).toEqual(["fair to nothing"]);
+  const { findings } = byGroup(await checkWithBoth(notify("fairness weak: Sleep(_) when asleep' == asleep")));
+  expect(findings.map(({ code }) => code)).toEqual(["fair to nothing"]);
 });
 
 it("an error in the condition counts only on a step of the group that changes the state", async () => {

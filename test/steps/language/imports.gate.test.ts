@@ -8,6 +8,7 @@ import { type CompileOptions, compile } from "../../../src/steps/compile.js";
 import { compileQueries } from "../../../src/steps/compile-queries.js";
 import { referencesIn } from "../../../src/steps/syntax/references.js";
 import { evaluateConstants } from "../../../src/typed/interpreter/semantics/abstract-program.js";
+import { byGroup } from "../../support/remarks.js";
 import { sameResults } from "../../support/same-results.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 
@@ -137,7 +138,7 @@ describe("what an import brings", () => {
   });
 
   test("unused names give no findings", async () => {
-    expect((await check(modelOf(Q + BALLOT))).findings).toEqual([]);
+    expect(byGroup(await check(modelOf(Q + BALLOT))).findings).toEqual([]);
   });
 
   test("queries can use imported names", () => {

@@ -7,6 +7,7 @@ import { Source } from "../../../src/base/source.js";
 import { check } from "../../../src/index.js";
 import { type Compilation, compile } from "../../../src/steps/compile.js";
 import { parse } from "../../../src/steps/syntax/parse.js";
+import { byGroup } from "../../support/remarks.js";
 
 /* The oracle of `include`: each shipped spec means the same if its declarations are spread over four parts. */
 
@@ -45,12 +46,12 @@ async function meaningOf({ model, models, diagnostics }: Compilation) {
   const bounds = model?.chosen?.bounds;
   // The reference interpreter has no search by events.
   const engine = typeof bounds === "object" && isByEvents(bounds) ? "generated" : "reference";
-  const { counts, claims, findings } = await check(present(model), { maxStates: 300, engine });
+  const { counts, claims, findings } = byGroup(await check(present(model), { maxStates: 300, engine }));
   return {
     models,
     warnings: diagnostics.map(({ code }) => code).sort(),
     model: withoutPlaces(model),
-    result: withoutPlaces({ counts, claims, findings: findings.map(({ kind }) => kind).sort() }),
+    result: withoutPlaces({ counts, claims, findings: findings.map(({ code }) => code).sort() }),
   };
 }
 

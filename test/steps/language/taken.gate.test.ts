@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { compile, format, Source, simulate } from "../../../src/index.js";
 import { graph } from "../../support/meaning.js";
+import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
 import { checkWithBoth, statusesOf } from "../../support/statuses.js";
@@ -218,7 +219,8 @@ describe("taken", () => {
   });
 
   it("has the findings of other predicates", async () => {
-    const findings = async (claim: string) => (await checkWithBoth(`${counter}\n${claim}`)).findings.map((f) => f.kind);
+    const findings = async (claim: string) =>
+      byGroup(await checkWithBoth(`${counter}\n${claim}`)).findings.map(({ code }) => code);
     expect(await findings("step invariant S: taken Up(3) => x == 0")).toEqual(["left side never true"]);
     expect(await findings("property F: always (taken Fill or not taken Fill)")).toEqual(["true of every behaviour"]);
     expect(await findings("property F: always (taken Fill => x' == 2)")).toEqual([]);

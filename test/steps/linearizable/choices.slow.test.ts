@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { check } from "../../../src/index.js";
+import { byGroup } from "../../support/remarks.js";
 import { modelOf } from "../../support/spec.js";
 
 /** A design with a constant `Bug`, up to its arm that chooses. `twin` is that arm for one value. */
@@ -71,7 +72,7 @@ const queue: Design = {
 
 async function outcomeOf({ text }: Design, arms: string, hasBug: boolean, engine: "reference" | "generated") {
   const model = modelOf(`spec S const Bug = ${hasBug}\n${text}\n${arms} }\ndone when true`);
-  const { claims, counts, faults, findings } = await check(model, { engine });
+  const { claims, counts, faults, findings } = byGroup(await check(model, { engine }));
   const claim = claims.find(({ name }) => name === "L");
   expect(faults).toEqual([]);
   expect(findings).not.toContainEqual(expect.objectContaining({ code: "object never read" }));
@@ -109,7 +110,7 @@ const counter = (arm: string) =>
     linearizable L from r: 0..2 = 1 { down() ${arm} }`);
 
 test("a choice that ignores the object is a finding", async () => {
-  const { findings } = await check(counter("pick v in 0..2 becomes v returns v"));
+  const { findings } = byGroup(await check(counter("pick v in 0..2 becomes v returns v")));
   expect(findings).toContainEqual(expect.objectContaining({ code: "object never read" }));
 });
 

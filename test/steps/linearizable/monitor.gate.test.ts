@@ -4,7 +4,6 @@ import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
 import type { CheckOptions } from "../../../src/check/options.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
-import { toReleasedCheck, toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult, Trace } from "../../../src/engine/result.js";
 import { Verdicts } from "../../../src/prove/verdicts.js";
 import { legendOf } from "../../../src/report/history/phrases.js";
@@ -13,6 +12,7 @@ import { interpret } from "../../../src/steps/engine.js";
 import { type Model, withDeadlockAllowed } from "../../../src/steps/model.js";
 import { checkOnLocalCluster } from "../../support/local-cluster.js";
 import { checkThenWalk } from "../../support/random-runs.js";
+import { byGroup } from "../../support/remarks.js";
 import { modelOf } from "../../support/spec.js";
 
 const fileModel = (name: string, model: string) => modelOf(readFileSync(new URL(name, import.meta.url), "utf8"), model);
@@ -115,7 +115,7 @@ describe("a linearizable claim", () => {
   });
 
   it("reports a forgotten arm for its reads", async () => {
-    const { findings } = toReleasedFields(await checkText(lossy("", "true").replace(", get() returns r", "")));
+    const { findings } = byGroup(await checkText(lossy("", "true").replace(", get() returns r", "")));
     expect(findings).toContainEqual(expect.objectContaining({ message: expect.stringContaining("reads `r`") }));
   });
 
@@ -135,8 +135,8 @@ describe("a linearizable claim", () => {
   });
 
   it("reports a pending value that is also a result", async () => {
-    const { findings } = toReleasedFields(await checkText(lossy("").replace("get() returns r", "$& pending 0")));
-    expect(findings).toContainEqual(expect.objectContaining({ kind: "true of every behaviour", claim: "Reg" }));
+    const { findings } = byGroup(await checkText(lossy("").replace("get() returns r", "$& pending 0")));
+    expect(findings).toContainEqual(expect.objectContaining({ code: "result never checked", claims: ["Reg"] }));
   });
 
   it("is undecided if too many orders explain a history, also if a call returns in that step", async () => {
@@ -148,14 +148,14 @@ describe("a linearizable claim", () => {
       linearizable Log from s: seq of 1..7 = [] { log(v) becomes append(s, v) returns len(s) }`;
     const result = await checkText(wide, { engine: "generated" });
     expect([result.status, verdictsOf(result)]).toEqual(["incomplete", { deadlock: "holds", Log: "undecided" }]);
-    expect([result.constraints, toReleasedFields(result).notes?.at(-1)?.name]).toEqual([[], "Log"]);
+    expect([result.constraints, byGroup(result).notes.at(-1)?.details?.name]).toEqual([[], "Log"]);
   });
 });
 
 describe("the monitor", () => {
   it("accepts a queue that has no refinement mapping", async () => {
     const result = await check(fileModel("queue.steps", "right"));
-    expect([result.status, result.counts.states, toReleasedFields(result).findings]).toEqual(["holds", 6403, []]);
+    expect([result.status, result.counts.states, byGroup(result).findings]).toEqual(["holds", 6403, []]);
   });
 
   it.each([{}, { reduce: true }, { why: true }])("is in no trace of a check with %o", async (options) => {
@@ -174,7 +174,7 @@ describe("the monitor", () => {
   });
 
   it("ends a search that only its bound makes finite, and says so", async () => {
-    const { claims, notes } = toReleasedCheck(
+    const { claims, notes } = byGroup(
       await check(modelOf(lossy("").replace("0..6", "int").replace("when lost < 6", ""))),
     );
     expect(verdictsOf({ claims })).toEqual({ deadlock: "holds within pending", Reg: "holds within pending" });
@@ -200,7 +200,7 @@ describe("the monitor", () => {
         procedure log(v: 0..3): bool { a: return true }
         process C { next: pick v in 0..3 { log(v) }  goto next }
         linearizable Log from s: seq of 0..3 = [] { log(v) becomes append(s, v) returns len(s) < 20 }`);
-    const { claims, walks, notes } = toReleasedCheck(await checkThenWalk(model, { maxStates: 110_000 }));
+    const { claims, walks, notes } = byGroup(await checkThenWalk(model, { maxStates: 110_000 }));
     expect([walks?.runs, claims[1]?.history?.calls.length]).toEqual([1, 21]);
     expect(notes?.[0]?.message).toContain("the spec alone has 5 states");
     expectPlain(claims[1]?.trace, model);

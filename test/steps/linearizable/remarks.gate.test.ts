@@ -1,10 +1,11 @@
 import { expect, it } from "vitest";
 import { check, simulate } from "../../../src/index.js";
+import { byGroup } from "../../support/remarks.js";
 import { modelOf } from "../../support/spec.js";
 
 async function outcomeOf(text: string): Promise<string[]> {
-  const { status, ownRemarks = [] } = await check(modelOf(text), { engine: "reference" });
-  return [status, ...ownRemarks.map(({ code }) => code).filter((code) => code.startsWith("call "))];
+  const { status, general } = byGroup(await check(modelOf(text), { engine: "reference" }));
+  return [status, ...general.map(({ code }) => code).filter((code) => code.startsWith("call "))];
 }
 
 const EARLY = ["fails", "call seen before its first step"];
@@ -50,6 +51,6 @@ it.each([
 });
 
 it("a simulation names a call without an arm", async () => {
-  const { ownRemarks } = await simulate(modelOf(store("peek()")), { engine: "reference", runs: 1, seed: 1 });
-  expect(ownRemarks).toMatchObject([{ code: "call without an arm", level: "caveat", claims: ["L"] }]);
+  const { general } = byGroup(await simulate(modelOf(store("peek()")), { engine: "reference", runs: 1, seed: 1 }));
+  expect(general).toMatchObject([{ code: "call without an arm", level: "caveat", claims: ["L"] }]);
 });

@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest";
-import { fromReleased } from "../../../src/engine/remarks/released-fields.js";
 import { check, remarksOf } from "../../../src/index.js";
 import { listAdvice } from "../../../src/report/advice/after-check.js";
 import { modelOf } from "../../support/spec.js";
@@ -14,7 +13,7 @@ async function reportOn(text: string, lines: string, engine: "reference" | "gene
     doubts: remarks.flatMap(({ level, message }) => (level === "doubt" ? message : [])).sort(),
     untaken: remarks.flatMap(({ code, message }) => (code === "branch never taken" ? message : [])),
     assumptions: remarks.flatMap(({ level, message }) => (level === "assumption" ? message : [])),
-    advice: listAdvice(fromReleased(result), model)
+    advice: listAdvice(result, model)
       .map((each) => each.text)
       .join(" "),
   };

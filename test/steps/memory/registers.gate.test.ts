@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type CheckOptions, type CheckResult, check, compile } from "../../../src/index.js";
+import { byGroup } from "../../support/remarks.js";
 import { modelOf } from "../../support/spec.js";
 import { sampleOf } from "./random/sample.js";
 
@@ -17,7 +18,7 @@ function run(text: string, memory: string, engine: CheckOptions["engine"] = "ref
 }
 
 const statusesOf = ({ claims }: CheckResult) => claims.map(({ status }) => status);
-const codesOf = ({ ownRemarks = [] }: CheckResult) => ownRemarks.map(({ code }) => code);
+const codesOf = (result: CheckResult) => byGroup(result).general.map(({ code }) => code);
 
 describe("`safe` with only atomic registers equals `sequential`", () => {
   const summaryOf = (result: CheckResult) => [result.counts, statusesOf(result), result.faults.length];

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { check } from "../../../src/index.js";
+import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
 
@@ -127,6 +128,6 @@ test.each([
     }
     process P { start: work()  end: skip  on crash { if ${condition} { locked := false }  goto done } }
     invariant Freed: P at {end, done} => not locked`);
-  const { status, callCaveat } = await check(model);
-  expect([status, callCaveat !== undefined]).toEqual(["holds", expected]);
+  const { status, caveats } = byGroup(await check(model));
+  expect([status, caveats.some(({ code }) => code.startsWith("hidden race"))]).toEqual(["holds", expected]);
 });

@@ -1,13 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { listRemarks } from "../../../src/engine/remark.js";
-import { fromReleased } from "../../../src/engine/remarks/released-fields.js";
 import { completeTrace } from "../../../src/explore/complete-trace.js";
 import { executedText } from "../../../src/explore/executed-text.js";
 import { tabulate } from "../../../src/explore/tabulate.js";
 import { check, createStepper, formatSpaceTimeSvg, replay, type StepperStep } from "../../../src/index.js";
 import { formatBlocked } from "../../../src/report/blocked-steps.js";
-import { formatFinding } from "../../../src/report/findings.js";
 import { formatItf } from "../../../src/report/formats/itf.js";
 import { toTraceJson } from "../../../src/report/formats/json.js";
 import { formatCsv } from "../../../src/report/formats/table-csv.js";
@@ -16,6 +14,7 @@ import { describeChanges } from "../../../src/report/state-changes.js";
 import { StateTables } from "../../../src/report/state-tables/state-tables.js";
 import { plain } from "../../../src/report/style.js";
 import { formatTraceLines } from "../../../src/report/trace.js";
+import { byGroup } from "../../support/remarks.js";
 import { modelOf } from "../../support/spec.js";
 
 const HEAD = "spec S\nvar x: 0..9 = 0\n";
@@ -216,9 +215,9 @@ it("reports a written label once, and only if no call takes it", async () => {
     fair process Q { var k: int = 0  a: for j in {1, 3} { f(1) }  idle()  if k == 1 { k := 2 } }
     invariant I: x < 5
     property Ends: eventually P at done`);
-  const result = fromReleased(await check(model, { engine: "reference" }));
+  const result = await check(model, { engine: "reference" });
   const [findings, notes] = [listRemarks("finding", result), listRemarks("note", result)];
-  expect([...findings.map(formatFinding), ...notes.map(({ message }) => message)]).toMatchInlineSnapshot(`
+  expect([...findings.map(({ message }) => message), ...notes.map(({ message }) => message)]).toMatchInlineSnapshot(`
     [
       "label f.never is never reached",
       "no process calls the procedure unused",
@@ -258,8 +257,8 @@ it.each([
   ["P.crash", "def M { if x == 7 { skip } }  process P { a: skip  on crash { M  goto a } }"],
 ])("attributes an untaken branch to %s in %s", async (name, text) => {
   const model = modelOf(HEAD + text.replace("process P {", "process P { var k: int = 0 "));
-  const { notes = [] } = await check(model, { engine: "reference" });
-  expect(notes.filter(({ kind }) => kind === "branch never taken")).toMatchObject([{ name }]);
+  const { notes } = byGroup(await check(model, { engine: "reference" }));
+  expect(notes.filter(({ code }) => code === "branch never taken")).toMatchObject([{ details: { name } }]);
 });
 
 it("shows each value of a loop's name beside sentences", () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type CheckOptions, check, compile } from "../../../src/index.js";
+import { byGroup } from "../../support/remarks.js";
 import { modelOf } from "../../support/spec.js";
 
 /* `good` is any node, so each fixed order has behaviours in which it comes last. `«…»` is what the hint adds. */
@@ -72,8 +73,8 @@ describe("a `for` with labels over symmetric values", () => {
     const model = modelOf(
       specOf("process P { var t: 0..1 = 0  a: for n in Node { b: t := 1 }  spin: t := 1  goto spin }"),
     );
-    const { findings } = await check(model, { engine: "reference", reduce: true });
-    expect(findings).toMatchObject([{ kind: "step changes nothing", name: "P.spin" }]);
+    const { findings } = byGroup(await check(model, { engine: "reference", reduce: true }));
+    expect(findings).toMatchObject([{ code: "step changes nothing", details: { name: "P.spin" } }]);
   });
 
   it("lets `--reduce` reset the set of the loop, unless stuttering matters", async () => {

@@ -4,6 +4,7 @@ import { applyEdits } from "../../../src/engine/crash-caveat.js";
 import { check, compile } from "../../../src/index.js";
 import { listAdvice } from "../../../src/report/advice/after-check.js";
 import { applyRepair } from "../../../src/report/advice/suggestion.js";
+import { byGroup } from "../../support/remarks.js";
 
 const RAISE = "up[i] := true";
 const WAIT = "when not up[1 - i]";
@@ -35,7 +36,7 @@ function modelOf(text: string) {
 
 async function run(text: string) {
   const result = await check(modelOf(text), { engine: "reference" });
-  return { ...result, remarks: (result.ownRemarks ?? []).filter(({ code }) => code.startsWith("wait after write")) };
+  return { ...result, remarks: byGroup(result).general.filter(({ code }) => code.startsWith("wait after write")) };
 }
 
 describe("a wait after a write", () => {

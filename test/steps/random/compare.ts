@@ -7,7 +7,6 @@ import type { CheckOptions } from "../../../src/check/options.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
 import type { CompiledModel } from "../../../src/engine/abi/abi.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
-import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import type { SimulationResult } from "../../../src/engine/simulation-result.js";
 import type { Threads } from "../../../src/search/runtime/team.js";
@@ -164,7 +163,7 @@ function brief(outcome: Outcome | SimulationResult): string {
 }
 
 function plain(result: CheckResult): unknown {
-  return { ...toReleasedCheck(result), seconds: 0, engine: undefined, spilled: 0 };
+  return { ...result, seconds: 0, engine: undefined, spilled: 0 };
 }
 
 interface Difference {

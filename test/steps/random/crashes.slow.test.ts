@@ -72,7 +72,9 @@ it("a crash has the states of the written form, and the verdicts of an unfair ac
     const broken = result.claims.filter(
       ({ name, status }) => status === "holds" && withLateCrash[name === "deadlock" ? "Live" : name] === "fails",
     );
-    expect(result.crashCaveats?.[0]?.claims ?? [], short).toMatchObject(broken.map(({ name }) => ({ name })));
+    expect(result.remarks.find(({ code }) => code === "crash at done")?.evidence?.claims ?? [], short).toMatchObject(
+      broken.map(({ name }) => ({ name })),
+    );
     const long = await check(withoutFinerSteps(modelOf(written)), { continue: true });
     expect(result.counts, short).toEqual(long.counts);
     for (const { name, status } of long.claims) if (status !== expected[name]) differing.add(name);

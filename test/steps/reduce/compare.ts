@@ -1,5 +1,6 @@
 import { expect } from "vitest";
 import { present } from "../../../src/base/present.js";
+import { listFindings } from "../../../src/engine/remarks/caveat.js";
 import { type CheckOptions, type CheckResult, check, type Model, type Trace } from "../../../src/index.js";
 import { interpret } from "../../../src/steps/engine.js";
 
@@ -12,7 +13,7 @@ export async function checkBothWays(model: Model, options: CheckOptions = {}) {
   return { full, reduced };
 }
 
-function comparable({ status, claims, faults, findings, constraints, symmetry }: CheckResult) {
+function comparable({ status, claims, faults, remarks, constraints, symmetry }: CheckResult) {
   const isExact = symmetry === undefined;
   return {
     status,
@@ -22,7 +23,9 @@ function comparable({ status, claims, faults, findings, constraints, symmetry }:
       return isExact ? claim : [claim.status, claim.trace?.states.length];
     }),
     faults: isExact ? faults : faults.map(({ fault, trace }) => `${fault.span.start} ${trace.states.length}`).sort(),
-    findings: findings.map((finding) => ({ ...finding, outside: 0 })),
+    findings: listFindings({ remarks }).map((each) =>
+      each.code === "cut off by a constraint" ? { ...each, message: "" } : each,
+    ),
     examples: constraints.map(({ example }) => (isExact ? example : example?.states.length)),
   };
 }

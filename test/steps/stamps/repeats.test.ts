@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { checkClaims } from "../../../src/check/check-claims.js";
-import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { compile } from "../../../src/steps/compile.js";
 import type { Model } from "../../../src/steps/model.js";
 import { obstacleIn } from "../../../src/steps/stamps/mailbox-uses.js";
 import { REPEATED_ONCE, REPEATED_TWICE } from "../../../src/steps/stamps/repeats.js";
 import type { Rule } from "../../../src/steps/stamps/rule.js";
 import { listVariants } from "../../../src/steps/stamps/variants.js";
+import { byGroup } from "../../support/remarks.js";
 
 function modelOf(text: string): Model {
   const { model, diagnostics } = compile(`spec T\n${text}`);
@@ -334,6 +334,6 @@ describe("the variant decides", () => {
   test("without a finding on a step that only sends again", async () => {
     const text = `${ONE}init { send true to c  send true to c }\naction Flip { when c != []  x := not x }
       invariant I: c != [] or x`;
-    for (const rule of RULES) expect(toReleasedFields(await searchMerged(text, rule)).findings).toEqual([]);
+    for (const rule of RULES) expect(byGroup(await searchMerged(text, rule)).findings).toEqual([]);
   });
 });

@@ -4,6 +4,7 @@ import { check } from "../../../src/index.js";
 import { compile } from "../../../src/steps/compile.js";
 import type { Model } from "../../../src/steps/model.js";
 import { type Stamps, stampVariant } from "../../../src/steps/stamps/stamps.js";
+import { byGroup } from "../../support/remarks.js";
 
 function modelOf(text: string): Model {
   const { model, diagnostics } = compile(`spec T\n${text}`);
@@ -132,7 +133,7 @@ describe("a counter beside other stamps keeps its true values if a claim needs t
   test("so a change that no state shows is a doubt", async () => {
     const result = await check(modelOf(`${COUNTERS}action A { b += 1  b -= 1 }\ninvariant I: b <= 1`), { workers: 1 });
     expect(result.renumbering?.growing).toEqual(["a"]);
-    expect(result.ownRemarks?.map(({ code }) => code)).toContain("change never visible");
+    expect(byGroup(result).general.map(({ code }) => code)).toContain("change never visible");
   });
 });
 

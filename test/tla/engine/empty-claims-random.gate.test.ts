@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
 import { check } from "../../../src/agenda/check.js";
-import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
+import { emptiedClaimOf } from "../../../src/engine/finding.js";
 import { checkSwitched } from "../../check/lowered/both.js";
 import { moduleOf } from "../../support/branch-notes.js";
 import { oneOf, type Random, seeded } from "../../support/mutations.js";
+import { byGroup } from "../../support/remarks.js";
 
 /* Compares the verdicts and findings of random claims with what the same formulas give in JavaScript. */
 
@@ -77,21 +78,19 @@ test.each([1])("verdicts and findings of random claims are true, with seed %i", 
   const results = [reference];
   for (const how of ["OFF", "FORCE"] as const)
     results.push(await checkSwitched(how, moduleOf(body, config), { continue: true }));
-  for (const result of results) expect(toReleasedFields(result).findings).toEqual(toReleasedFields(reference).findings);
-  expect(toReleasedFields(reference).findings.length).toBeGreaterThan(10);
+  for (const result of results) expect(byGroup(result).findings).toEqual(byGroup(reference).findings);
+  expect(byGroup(reference).findings.length).toBeGreaterThan(10);
 
   for (const { name, text, isOfStep, premise, isMet, holds } of claims) {
     const isTrue = (isOfStep ? REACHABLE.slice(0, -1) : REACHABLE).every(holds);
     for (const result of results)
       expect(result.claims.find((each) => each.name === name)?.status === "holds", text).toBe(isTrue);
-    const findings = toReleasedFields(reference).findings.flatMap((each) =>
-      "claim" in each && each.claim === name ? each : [],
-    );
+    const findings = byGroup(reference).findings.flatMap((each) => (emptiedClaimOf(each) === name ? each : []));
     if (!REACHABLE.some(isMet)) expect(findings, text).toHaveLength(1);
     for (const finding of findings) {
       expect(REACHABLE.every(holds), text).toBe(true);
       const isAboutPremise = model.source.slice({ start: 0, end: finding.span.start }).match(/C\d+ == (\[\]\[)?\($/);
-      if (finding.kind === "true of every behaviour") {
+      if (finding.code === "true of every behaviour") {
         const strings = finding.message?.includes("occurs in no state") ? ["a", "b"] : ["a", "b", "c", "d"];
         expect(assignmentsWith(strings).every(holds), text).toBe(true);
       } else if (isAboutPremise) expect(REACHABLE.some(isMet), premise).toBe(false);

@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import type { CheckOptions } from "../../../src/check/options.js";
-import { listRemarks } from "../../../src/engine/remark.js";
-import { toReleasedCheck, toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
+import { emptiedClaimOf } from "../../../src/engine/finding.js";
+import { listRemarks, subjectOf } from "../../../src/engine/remark.js";
 import type { CheckResult } from "../../../src/engine/result.js";
-import { formatFinding } from "../../../src/report/findings.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { checkSwitched } from "../../check/lowered/both.js";
 import { moduleOf } from "../../support/branch-notes.js";
+import { byGroup } from "../../support/remarks.js";
 
 const ORDERS = String.raw`
 VARIABLES order, n, bad, log, late
@@ -27,10 +27,10 @@ From(k) == n >= k => n < 3
 
 /** Findings start with `!`, and notes with `-`. */
 function remarksIn(result: CheckResult): string[] {
-  const { notes = [] } = toReleasedFields(result);
+  const { notes } = byGroup(result);
   return [
-    ...listRemarks("finding", result).flatMap((each) => ("claim" in each ? `! ${formatFinding(each)}` : [])),
-    ...notes.flatMap(({ weakness, message }) => (weakness === undefined ? [] : `- ${message}`)),
+    ...listRemarks("finding", result).flatMap((each) => (emptiedClaimOf(each) ? `! ${each.message}` : [])),
+    ...notes.flatMap(({ claims, message }) => (claims.length === 0 ? [] : `- ${message}`)),
   ];
 }
 
@@ -170,9 +170,8 @@ test("stuttering steps and states without a guard tell right claims from empty o
   const config = claims.map(([claim], at) => `${claim.startsWith("[]") ? "PROPERTY" : "INVARIANT"} C${at}`).join(" ");
   const remarks = await remarksOf(text, config);
   expect(remarks.filter((each) => each.startsWith("-"))).toEqual([]);
-  const { status, findings } = toReleasedCheck(await check(moduleOf(text, config)));
-  const kindsOf = (name: string) =>
-    findings.flatMap((each) => ("claim" in each && each.claim === name ? each.kind : []));
+  const { status, findings } = byGroup(await check(moduleOf(text, config)));
+  const kindsOf = (name: string) => findings.flatMap((each) => (emptiedClaimOf(each) === name ? each.code : []));
   expect([status, claims.map(([claim], at) => [claim, ...kindsOf(`C${at}`)])]).toEqual(["holds", claims]);
 });
 
@@ -198,7 +197,7 @@ describe("no finding", () => {
     async (action) => {
       const body = `VARIABLE x Init == x = 1 Next == x = 1 /\\ x' = 28 C == [][${action}]_x`;
       for (const engine of ["reference", "generated"] as const)
-        expect(toReleasedCheck(await check(moduleOf(body, "PROPERTY C"), { engine }))).toMatchObject({
+        expect(byGroup(await check(moduleOf(body, "PROPERTY C"), { engine }))).toMatchObject({
           status: "holds",
           findings: [],
         });
@@ -251,10 +250,8 @@ test.each([
     Lose == n = 7 /\ lost' = TRUE /\ UNCHANGED n
     Next == Count \/ Lose
     C == ${claim}`;
-  const { findings, notes = [] } = toReleasedFields(
-    await check(moduleOf(body, "INVARIANT C"), { engine: "reference" }),
-  );
-  expect([...findings, ...notes].flatMap((each) => ("name" in each ? each.name : []))).toEqual(names);
+  const { findings, notes } = byGroup(await check(moduleOf(body, "INVARIANT C"), { engine: "reference" }));
+  expect([...findings, ...notes].flatMap((each) => (emptiedClaimOf(each) ? [] : subjectOf(each)))).toEqual(names);
 });
 
 test("the analysis of an untaken step does not build the large set in its guard", async () => {

@@ -8,6 +8,7 @@ import type { Part } from "../../../src/engine/transition-system.js";
 import { type CheckResult, check } from "../../../src/index.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
 import { languageOf } from "../../../src/languages.js";
+import { byGroup } from "../../support/remarks.js";
 
 const COUNTER = String.raw`---- MODULE Counter ----
 EXTENDS Naturals
@@ -103,20 +104,19 @@ Inv == x # 45`;
   });
 
   test("that are never taken are findings, unlike one that is meant to stutter", async () => {
-    const { findings } = await run(
-      `${MAIL}\nRest == UNCHANGED <<box, sent>>\nAll == Next \\/ Rest`,
-      "INIT Init NEXT All",
+    const { findings } = byGroup(
+      await run(`${MAIL}\nRest == UNCHANGED <<box, sent>>\nAll == Next \\/ Rest`, "INIT Init NEXT All"),
     );
-    expect(findings).toMatchObject([{ kind: "step never taken", name: "Never" }]);
+    expect(findings).toMatchObject([{ code: "step never taken", details: { name: "Never" } }]);
   });
 
   test("an error has the choices of its branch, and an EXCEPT outside the domain is a finding", async () => {
     const units = String.raw`VARIABLE f
 Init == f = <<0, 1>>
 Next == \E i \in DOMAIN f : f' = [f EXCEPT ![i] = f[i + f[i]], ![5] = 0]`;
-    const { faults, findings } = await run(units, INIT_NEXT);
+    const { faults, findings } = byGroup(await run(units, INIT_NEXT));
     expect(faults).toMatchObject([{ fault: { kind: "key" }, step: { bindings: [{ name: "i", value: 2 }] } }]);
-    expect(findings).toMatchObject([{ kind: "update outside domain" }]);
+    expect(findings).toMatchObject([{ code: "update outside domain" }]);
   });
 });
 

@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { strictStatusOfCheck } from "../../../src/report/strict.js";
 import { plain } from "../../../src/report/style.js";
 import { formatHeadline } from "../../../src/report/verdict.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { remarkOnView } from "../../../src/tla/engine/views/exact-view.js";
+import { byGroup } from "../../support/remarks.js";
 import { modelOf } from "../packed/modules.js";
 
 const INNER = `---- MODULE Inner ----
@@ -281,14 +281,14 @@ it.each(["<<x, h % 2>>", '<<vars, TLCGet("level") % 2>>'])("the other parts of t
 
 it("an exact view passes `--strict`, and the verdict still names it", async () => {
   const result = await check(moduleOf({ fair: "WF_x(Next)", ...LIVE }).model);
-  expect([result.counts.states, toReleasedFields(result).findings]).toEqual([2, []]);
+  expect([result.counts.states, byGroup(result).findings]).toEqual([2, []]);
   expect(strictStatusOfCheck(result, [])).toBe("holds");
   expect(formatHeadline(result, plain, false, [])).toContain("was visited, up to the `VIEW` V.");
 });
 
 it("a view that hides a read gives no verdict", async () => {
   const result = await check(moduleOf({ step: "h >= 0 /\\ h' = h + 1" }).model, { maxStates: 100 });
-  expect(toReleasedFields(result).findings).toMatchObject([{ kind: "view assumed", name: "V" }]);
+  expect(byGroup(result).findings).toMatchObject([{ code: "view assumed", details: { name: "V" } }]);
   expect([result.status, result.exact]).toEqual(["incomplete", true]);
 });
 

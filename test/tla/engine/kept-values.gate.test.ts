@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { check } from "../../../src/index.js";
 import { moduleOf } from "../../support/branch-notes.js";
+import { byGroup } from "../../support/remarks.js";
 
 /** Returns whether a claim about `v` gets a note, and whether `Step` is reported as changing nothing by mistake. */
 async function remarksOn(start: string, step: string) {
@@ -13,11 +14,11 @@ Tick == n' = 1 - n /\ UNCHANGED v
 Next == Tick \/ \E o \in S : Step(o)
 Spec == Init /\ [][Next]_<<v, n>>
 C == Cardinality({v}) = 1`;
-  const { status, findings, notes = [] } = await check(moduleOf(body, "INVARIANT C"), { engine: "reference" });
+  const { status, findings, notes } = byGroup(await check(moduleOf(body, "INVARIANT C"), { engine: "reference" }));
   expect(status).toBe("holds");
   return {
-    isFrozen: notes.some(({ weakness }) => weakness === "unchanged variables"),
-    isIdle: findings.some(({ kind }) => kind === "step changes nothing"),
+    isFrozen: notes.some(({ code }) => code === "unchanged variables"),
+    isIdle: findings.some(({ code }) => code === "step changes nothing"),
   };
 }
 

@@ -3,10 +3,10 @@ import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
 import type { InternalOptions } from "../../../src/check/options.js";
 import type { Outline } from "../../../src/engine/outline.js";
-import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { Orbits, watchOf } from "../../../src/tla/engine/orbits.js";
+import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { checkBoth, modelOf } from "../packed/modules.js";
 
@@ -47,8 +47,8 @@ function eventsOf(definitions: string, memoises: boolean): number {
 async function slowdowns(model: Outline, given: InternalOptions = {}): Promise<string[]> {
   const messages: string[] = [];
   const options: InternalOptions = { ...given, onSlowdown: ({ message }) => messages.push(message) };
-  const { notes = [] } = toReleasedFields(await check(model, options));
-  expect(notes.map(({ kind }) => kind)).not.toContain("search slowed");
+  const { notes } = byGroup(await check(model, options));
+  expect(notes.map(({ code }) => code)).not.toContain("search slowed");
   return messages;
 }
 
@@ -98,7 +98,7 @@ describe("a fold under SYMMETRY", () => {
     expect(result.claims.map(({ status }) => status)).toEqual(all.claims.map(({ status }) => status));
     // An error in a representative is real, whatever its images give.
     if (!/div|000/.test(definitions))
-      expect(toReleasedFields(result).findings.map(({ kind }) => kind)).toContain("symmetry broken");
+      expect(byGroup(result).findings.map(({ code }) => code)).toContain("symmetry broken");
   });
 });
 

@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { fromReleased } from "../../../src/engine/remarks/released-fields.js";
 import { type CheckFileOptions, checkFile } from "../../../src/node/check-file.js";
 import { plain } from "../../../src/report/style.js";
 import { formatHeadline } from "../../../src/report/verdict.js";
+import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 
 useSmallBatches();
@@ -52,8 +52,8 @@ test.each([
   const next = r`Add \/ (x' = x + 5 /\ UNCHANGED at)`;
   const result = await run({ text, next, config: QUIET }, { maxStates: 500 });
   expect(result.status).toBe("incomplete");
-  expect((result.ownRemarks ?? []).map(({ message }) => message)).toEqual(messages);
-  expect(formatHeadline(fromReleased(result), plain).includes("record 3")).toBe(messages.length > 0);
+  expect(byGroup(result).general.map(({ message }) => message)).toEqual(messages);
+  expect(formatHeadline(result, plain).includes("record 3")).toBe(messages.length > 0);
 });
 
 describe("a rejected log", () => {
@@ -166,6 +166,6 @@ test.each<[string, RegExp, Case]>([
   ],
 ])("a spec that stops the search, with %s", async (_, headline, given) => {
   const result = await run({ ...given, text: GOOD, config: `${given.config} CONSTRAINT Stop` }, { seconds: 600 });
-  expect(formatHeadline(fromReleased(result), plain)).toMatch(headline);
+  expect(formatHeadline(result, plain)).toMatch(headline);
   expect(result.cut).toMatchObject({ kind: "interrupted", isBySpec: true });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { CODES, checkForced } from "../../check/lowered/both.js";
+import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../packed/modules.js";
 import { compareLowered } from "../random/compare-lowered.js";
@@ -67,9 +67,9 @@ test.each([
 
 test.each(CODES)("%s leaves an ENABLED that omits a variable of its subscript to the evaluator", async (code) => {
   const body = `${START} Next == ENABLED <<x' = x>>_<<x, y>> /\\ ${GROW}`;
-  const { engine, counts, findings } = toReleasedCheck(await checkForced(() => modelOf(body, ""), {}, code));
+  const { engine, counts, findings } = byGroup(await checkForced(() => modelOf(body, ""), {}, code));
   expect([engine.isLowered, counts.states]).toEqual([undefined, 13]);
-  expect(findings).toMatchObject([{ unassigned: ["y"] }]);
+  expect(findings).toMatchObject([{ details: { unassigned: ["y"] } }]);
 });
 
 test.each(CODES)("with %s, a value has one encoding, however it was made", async (code) => {

@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import type { Profile } from "../../../src/check/outcome/profile.js";
-import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { CODES, type Code } from "../../check/lowered/both.js";
+import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { comparable, modelOf } from "../packed/modules.js";
 
@@ -88,7 +88,7 @@ describe.each(CODES)("the verification of SYMMETRY with %s", (code) => {
   ];
   for (const [name, definitions, config = ""] of BREAKING)
     test(`finds it broken by ${name}`, async () => {
-      const { findings } = toReleasedFields(await checkLowered(code, counters(`${ALONE} ${definitions}`), config));
-      expect(findings.map(({ kind }) => kind)).toContain("symmetry broken");
+      const { findings } = byGroup(await checkLowered(code, counters(`${ALONE} ${definitions}`), config));
+      expect(findings.map(({ code }) => code)).toContain("symmetry broken");
     });
 });

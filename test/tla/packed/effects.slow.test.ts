@@ -3,11 +3,12 @@ import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
 import type { InternalOptions } from "../../../src/check/options.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
-import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
+import { subjectOf } from "../../../src/engine/remark.js";
 import { SpillFiles } from "../../../src/node/spill-files.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { checkSwitched } from "../../check/lowered/both.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
+import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { ReadyThreads } from "../../support/threads.js";
 import { comparable, modelOf } from "./modules.js";
@@ -62,7 +63,7 @@ test.each(["PrintT(x)", ...OTHERS])("%s is compiled and lowered if it never runs
       lowering,
     );
     expect(result.engine).toEqual({ name: "generated", isLowered: lowering && true });
-    expect(toReleasedFields(result).notes?.map(({ kind }) => kind) ?? []).not.toContain("search slowed");
+    expect(byGroup(result).notes.map(({ code }) => code) ?? []).not.toContain("search slowed");
   }
 });
 
@@ -105,9 +106,9 @@ test("the loss is reported before the interpreter searches, with the call that h
     step: `(${at(7, "TLCSet(1, 0)")}) /\\ ${at(2, "TLCSet(2, x) /\\ PrintT(TLCGet(2))")}`,
   });
   const options: InternalOptions = { onSlowdown: ({ span }) => lines.push(model.source.slice(span)) };
-  const { notes } = toReleasedFields(await check(model, options));
+  const { notes } = byGroup(await check(model, options));
   expect(lines.slice(0, 2)).toEqual(["TLCSet(2, x)", "2"]);
-  expect(notes?.at(-1)).toMatchObject({ kind: "search slowed", message: expect.stringContaining("`TLCSet(2, x)`") });
+  expect(notes?.at(-1)).toMatchObject({ code: "search slowed", message: expect.stringContaining("`TLCSet(2, x)`") });
 });
 
 test("names the effect that keeps compiled code from printing", async () => {
@@ -153,7 +154,7 @@ test.each([
 
 test("frequent output is announced without a note", async () => {
   const names: string[] = [];
-  await expectAsInterpreted({ step: "PrintT(x)" }, { onSlowdown: ({ name }) => names.push(name) });
+  await expectAsInterpreted({ step: "PrintT(x)" }, { onSlowdown: (note) => names.push(subjectOf(note)) });
   expect(names).toEqual(["printing"]);
 });
 
@@ -167,7 +168,10 @@ test.each([
     const [fast, slow] = [0, 1].map(() => grid({ before: "ASSUME TLCSet(1, 0)", step }));
     const causes: string[] = [];
     const options = { runs: 100, steps: 7, picksActionFirst };
-    const result = await simulate(present(fast).model, { ...options, onSlowdown: ({ name }) => causes.push(name) });
+    const result = await simulate(present(fast).model, {
+      ...options,
+      onSlowdown: (note) => causes.push(subjectOf(note)),
+    });
     expect(result).toEqual(await simulate(present(slow).model, { ...options, engine: "reference" }));
     expect([fast?.lines, causes]).toEqual([slow?.lines, isSlowed ? ["interpreter"] : []]);
   }
@@ -186,7 +190,7 @@ test("a long search says at once that it lacks symmetry and workers, but not the
     disk,
     memory: 2 ** 30,
     resident: () => 0.6 * 2 ** 30,
-    onSlowdown: ({ name }) => seen.push(name),
+    onSlowdown: (note) => seen.push(subjectOf(note)),
     onDecided: () => seen.push("end"),
   };
   const model = modelOf(body, "CONSTANT P = {a, b, d} SYMMETRY Perms PROPERTY Stays");

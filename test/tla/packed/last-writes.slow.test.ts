@@ -4,6 +4,7 @@ import { type CheckOptions, check } from "../../../src/index.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
 import { languageOf } from "../../../src/languages.js";
 import { Random } from "../../../src/search/walk/random-walk.js";
+import { byGroup } from "../../support/remarks.js";
 
 afterEach(() => void vi.unstubAllEnvs());
 
@@ -34,7 +35,9 @@ async function run(parts: Parts, options: CheckOptions = {}, { off = "", force =
   const entries = "INIT Init NEXT Next INVARIANT I CONSTRAINT C ACTION_CONSTRAINT A PROPERTY P POSTCONDITION Post";
   const config = { name: "M.cfg", text: `${entries} ${parts.config ?? ""}` };
   const { model } = compileTla(textOf(parts), { name: "M.tla", config, onPrint: (line) => void lines.push(line) });
-  const { status, counts, claims, faults, findings, postconditions, engine } = await check(present(model), options);
+  const { status, counts, claims, faults, findings, postconditions, engine } = byGroup(
+    await check(present(model), options),
+  );
   return { engine, seen: { status, counts, claims, faults, findings, postconditions, lines } };
 }
 

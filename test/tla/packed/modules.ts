@@ -2,9 +2,10 @@ import { expect } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import type { CheckOptions } from "../../../src/check/options.js";
 import type { Outline } from "../../../src/engine/outline.js";
-import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
+import { subjectOf } from "../../../src/engine/remark.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
+import { toListedCheck } from "../../../src/report/remarks/remarks.js";
 import { diskIfForced } from "../../support/forced-archive.js";
 
 export function compiled(body: string, config: string, options: Partial<CompileTlaOptions> = {}) {
@@ -24,9 +25,8 @@ export function modelOf(body: string, config: string, options: Partial<CompileTl
 
 /** A result without what depends on the engine or the machine. */
 export function comparable(result: CheckResult): unknown {
-  const released = toReleasedCheck(result);
-  const notes = released.notes?.filter(({ name }) => name !== "interpreter") ?? [];
-  return { ...released, notes, seconds: 0, engine: undefined, spilled: undefined };
+  const remarks = result.remarks.filter((each) => subjectOf(each) !== "interpreter");
+  return { ...toListedCheck({ ...result, remarks }), seconds: 0, engine: undefined, spilled: undefined };
 }
 
 /** Checks a model with both searches, and returns their common result. */

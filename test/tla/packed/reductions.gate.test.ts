@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { check } from "../../../src/agenda/check.js";
-import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../src/engine/result.js";
+import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { checkBoth, compiled, modelOf, statuses } from "./modules.js";
 
 useSmallBatches();
 
-const kinds = (result: CheckResult) => toReleasedFields(result).findings.map(({ kind }) => kind);
+const kinds = (result: CheckResult) => byGroup(result).findings.map(({ code }) => code);
 
 describe("ACTION_CONSTRAINT", () => {
   const body = `VARIABLE x

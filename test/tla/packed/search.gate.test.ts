@@ -3,10 +3,10 @@ import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
 import type { Profile } from "../../../src/check/outcome/profile.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
-import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { CompiledWalker } from "../../../src/search/walk/compiled-walker.js";
 import { walkCode } from "../../../src/search/walk/walk-code.js";
 import { restored } from "../../support/checkpoints.js";
+import { byGroup } from "../../support/remarks.js";
 import { Shelf } from "../../support/shelf.js";
 import { skipTo } from "../far-heap.js";
 import { checkPacked, type Prepare, savedAfter } from "./check-packed.js";
@@ -29,7 +29,7 @@ describe("the packed search of a TLA+ model", () => {
     const result = await checkBoth(modelOf(COUNTER, "INVARIANT Small Wrong PROPERTY Slow"), { continue: goesOn });
     expect(statuses(result).Slow).toBe("fails");
     expect(result.faults).toHaveLength(goesOn ? 2 : 0);
-    expect(toReleasedFields(result).findings.map(({ kind }) => kind)).toContain("update outside domain");
+    expect(byGroup(result).findings.map(({ code }) => code)).toContain("update outside domain");
   });
 
   test("checks a state outside a constraint, and does not expand it", async () => {

@@ -2,6 +2,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { type CheckOptions, check } from "../../../src/index.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
+import { byGroup } from "../../support/remarks.js";
 
 afterEach(() => void vi.unstubAllEnvs());
 
@@ -36,7 +37,7 @@ C == ${claim}
     onPrint,
   });
   const result = await check(present(compiled.model), options);
-  const { status, counts, claims, faults, findings, postconditions, engine } = result;
+  const { status, counts, claims, faults, findings, postconditions, engine } = byGroup(result);
   return { engine, seen: { status, counts, claims, faults, findings, postconditions, lines } };
 }
 

@@ -1,10 +1,10 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
-import { toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { BLOCK } from "../../../src/search/graph/batch-code.js";
 import { GraphWorkers } from "../../../src/search/graph/workers.js";
 import { stepLogSizes } from "../../../src/search/packed/step-log.js";
+import { byGroup } from "../../support/remarks.js";
 import { ReadyThreads } from "../../support/threads.js";
 import { maySkip, skipTo } from "../far-heap.js";
 import { checkPacked, type Prepare } from "./check-packed.js";
@@ -104,7 +104,7 @@ test("a warning is reported if only the second worker on the graph meets it", as
   onTestFinished(() => expand.mockRestore());
   // Workers help with the graph only after the search.
   const atEnd = { isTemporalAtEnd: true };
-  const { findings } = toReleasedFields(await withThreads((workers) => check(model, { ...workers, ...atEnd })));
+  const { findings } = byGroup(await withThreads((workers) => check(model, { ...workers, ...atEnd })));
   expect(expand).toHaveBeenCalled();
-  expect(findings).toContainEqual(expect.objectContaining({ unassigned: ["y"] }));
+  expect(findings.map(({ details }) => details?.unassigned)).toContainEqual(["y"]);
 });

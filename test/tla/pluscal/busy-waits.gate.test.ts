@@ -4,9 +4,9 @@ import { present } from "../../../src/base/present.js";
 import { checkClaims } from "../../../src/check/check-claims.js";
 import type { CheckOptions, InternalOptions } from "../../../src/check/options.js";
 import { busyWaitVariant } from "../../../src/doubts/busy-waits/tla/doubt.js";
-import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
+import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 
 useSmallBatches();
@@ -39,9 +39,9 @@ Deep == TLCGet("stats").diameter > 1
 }
 
 async function remarksOn(text: string, size: number, options?: CheckOptions, more?: Partial<CompileTlaOptions>) {
-  const { status, ownRemarks = [] } = toReleasedCheck(await check(compile(text, size, more), options));
+  const { status, general } = byGroup(await check(compile(text, size, more), options));
   expect(status).not.toBe("fails");
-  return ownRemarks;
+  return general;
 }
 
 it.each([

@@ -3,7 +3,6 @@ import { join } from "node:path";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { Source, Span } from "../../../src/base/source.js";
 import { runPcal } from "../../../src/cli/pcal/run.js";
-import { fromReleased } from "../../../src/engine/remarks/released-fields.js";
 import { check } from "../../../src/index.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
 import { loadRun, saveRun } from "../../../src/node/saved-run.js";
@@ -65,9 +64,7 @@ test.each([
   const result = await checked(compiled(text, { pluscal }));
   const error = text.includes(BY_HAND) ? expect.stringContaining("outside the module, or in a comment") : undefined;
   expect(result.pluscal).toEqual([{ file: "A.tla", translation, checked: what, error }]);
-  expect([result.status, listCaveats(fromReleased(result)).length]).toEqual(
-    what === "file" ? ["holds", 1] : ["fails", 0],
-  );
+  expect([result.status, listCaveats(result).length]).toEqual(what === "file" ? ["holds", 1] : ["fails", 0]);
 });
 
 test("moved lines and the forms of other versions leave a translation current", () => {
@@ -83,7 +80,7 @@ test.each([
   const text = translated(`---- MODULE A ----\n(* ${algorithm} *)\n====`).replace(/fair\+? /, "");
   const options = { config: { ...config, text: "SPECIFICATION Spec PROPERTY Termination" } };
   const result = await checked(compiled(text, options));
-  expect([result.status, listCaveats(fromReleased(result)).length]).toEqual([status, caveats]);
+  expect([result.status, listCaveats(result).length]).toEqual([status, caveats]);
   expect((await checked(compiled(text, { ...options, pluscal: "algorithm" }))).status).toBe("fails");
 });
 

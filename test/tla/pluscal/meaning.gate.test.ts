@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { check } from "../../../src/index.js";
 import { compileTla, rewriteModule } from "../../../src/languages/tla/index.js";
+import { byGroup } from "../../support/remarks.js";
 
 /* Algorithms that `pcal.trans` translates wrongly, or to invalid TLA+, beside similar ones that it translates well. */
 
@@ -100,8 +101,8 @@ test.each([
 ])("%s reads an old value in %j", async (body, names) => {
   const raw = moduleOf(`variables x = 0, y = 0; define { Low == x < 2 Both(n) == Low /\\ n > 0 } { a: ${body} }`);
   for (const text of [raw, rewriteModule(raw).rewritten?.module ?? ""]) {
-    const { notes = [] } = await checked(compiled(text));
-    const old = notes.filter(({ kind }) => kind === "definition reads old value");
+    const { notes } = byGroup(await checked(compiled(text)));
+    const old = notes.filter(({ code }) => code === "definition reads old value");
     expect(old.map(({ span }) => text.slice(span.start, span.end))).toEqual(names);
   }
 });

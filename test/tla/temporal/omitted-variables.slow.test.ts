@@ -1,10 +1,9 @@
 import { expect, test } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { listRemarks } from "../../../src/engine/remark.js";
-import { toReleasedCheck, toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../src/engine/result.js";
-import { formatFinding } from "../../../src/report/findings.js";
 import { checkSwitched } from "../../check/lowered/both.js";
+import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../packed/modules.js";
 
@@ -51,8 +50,8 @@ P == ${claim}`;
 }
 
 function omissionsIn(result: CheckResult): string[] {
-  const { findings } = toReleasedFields(result);
-  return findings.flatMap((each) => ("unassigned" in each ? `${each.name}: ${each.unassigned}` : []));
+  const { findings } = byGroup(result);
+  return findings.flatMap(({ details }) => (details?.unassigned ? `${details.name}: ${details.unassigned}` : []));
 }
 
 test.each<[Case, ...string[]]>([
@@ -77,10 +76,10 @@ test.each<[Case, ...string[]]>([
   expect(reference.faults).toEqual([]);
   expect(omissionsIn(reference)).toEqual(expected);
   for (const how of ["OFF", "FORCE"] as const) {
-    const { status, findings } = toReleasedCheck(await checkSwitched(how, served(given), {}));
+    const { status, findings } = byGroup(await checkSwitched(how, served(given), {}));
     expect({ status, findings }, how).toEqual({
       status: reference.status,
-      findings: toReleasedFields(reference).findings,
+      findings: byGroup(reference).findings,
     });
   }
   const { faults } = await check(served(given, true));
@@ -90,10 +89,10 @@ test.each<[Case, ...string[]]>([
 test("the verdict stays, and the repair of the finding shows the violation", async () => {
   const result = await check(served({ fair: "WF_vars(Ask)" }));
   expect(result.status).toBe("holds");
-  expect(listRemarks("finding", result).map(formatFinding)).toEqual([
+  expect(listRemarks("finding", result).map(({ message }) => message)).toEqual([
     expect.stringMatching(/^`Ask` gives `s'` no value.*`\/\\ UNCHANGED s`/),
   ]);
-  expect(toReleasedCheck(await check(served({ fair: "WF_vars(Ask /\\ UNCHANGED s)" })))).toMatchObject({
+  expect(byGroup(await check(served({ fair: "WF_vars(Ask /\\ UNCHANGED s)" })))).toMatchObject({
     status: "fails",
     findings: [],
   });

@@ -3,6 +3,7 @@ import { present } from "../../../src/base/present.js";
 import { check } from "../../../src/index.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
 import { diskIfForced } from "../../support/forced-archive.js";
+import { byGroup } from "../../support/remarks.js";
 import { randomTemporalModel } from "./random-temporal.js";
 
 /**
@@ -40,5 +41,5 @@ test("random modules with fairness have TLC's verdicts and states", async () => 
 test.each([0, 1, 3, 5, 7, 12, 35, 47])("both engines give the same lasso and findings for seed %i", async (seed) => {
   const [reference, compiled] = [await checkSeed(seed, "reference"), await checkSeed(seed, "generated")];
   expect(compiled.claims).toEqual(reference.claims);
-  expect(compiled.findings).toEqual(reference.findings);
+  expect(byGroup(compiled).findings).toEqual(byGroup(reference).findings);
 });

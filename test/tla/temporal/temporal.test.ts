@@ -4,6 +4,7 @@ import { type CheckOptions, check } from "../../../src/index.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { isTautologyForTlc, tlcStatusOfViolation } from "../../../src/tla/temporal/tlc-status.js";
+import { byGroup } from "../../support/remarks.js";
 
 interface Given extends Pick<CompileTlaOptions, "staysInConstraints"> {
   readonly next?: string;
@@ -38,7 +39,7 @@ async function checked(property: string, given: Given = {}, options: CheckOption
   const { model, diagnostics } = compile(property, given);
   expect(diagnostics).toEqual([]);
   const result = await check(present(model), options);
-  return { ...result, claim: present(result.claims.at(-1)), kinds: result.findings.map(({ kind }) => kind) };
+  return { ...result, claim: present(result.claims.at(-1)), kinds: byGroup(result).findings.map(({ code }) => code) };
 }
 
 const COUNTS = "WF_vars(Count)";

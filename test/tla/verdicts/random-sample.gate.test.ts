@@ -2,10 +2,10 @@ import { describe, expect, it } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
-import { toReleasedCheck, toReleasedFields } from "../../../src/engine/remarks/released-fields.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
 import { plain } from "../../../src/report/style.js";
 import { formatHeadline } from "../../../src/report/verdict.js";
+import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 
 useSmallBatches();
@@ -59,9 +59,9 @@ describe.each([undefined, "reference"] as const)("a check with the engine %s", (
     [{ units: `N == ${DRAW}\nPost == N > 0`, config: "POSTCONDITION Post" }, ["Post"]],
   ])("holds within the sample of %j", async (parts, claims) => {
     const result = await check(modelOf(parts), { engine });
-    expect(toReleasedCheck(result)).toMatchObject({
+    expect(byGroup(result)).toMatchObject({
       status: "holds",
-      ownRemarks: [{ code: "random sample", level: "doubt", claims }],
+      general: [{ code: "random sample", level: "doubt", claims }],
     });
     expect(formatHeadline(result, plain)).toMatch(/^Holds, but in doubt.*within that sample/);
   });
@@ -76,7 +76,7 @@ describe.each([undefined, "reference"] as const)("a check with the engine %s", (
     { next: "x' \\in UNION (RandomSetOfSubsets(2, 3, 1..3) \\cup RandomSetOfSubsets(2, 0, 1..3))" },
     { next: `x' = ${DRAW}`, claim: "x = 0" },
   ])("has no remark on %j", async (parts) => {
-    expect(toReleasedFields(await check(modelOf(parts), { engine })).ownRemarks).toBeUndefined();
+    expect(byGroup(await check(modelOf(parts), { engine })).general).toEqual([]);
   });
 });
 
@@ -85,11 +85,11 @@ it("a draw counts if only the graph for liveness needs it", async () => {
   const model = modelOf({ units, next: "x' = (x + 1) % 90", config: "PROPERTY Live" });
   // A profiled search records no steps.
   const result = await check(model, { onProfile: () => {} });
-  expect(toReleasedCheck(result)).toMatchObject({ engine: { name: "generated" }, ownRemarks: [{ claims: ["Live"] }] });
+  expect(byGroup(result)).toMatchObject({ engine: { name: "generated" }, general: [{ claims: ["Live"] }] });
 });
 
 it("the rules of TLC have no remark", async () => {
-  expect(toReleasedFields(await check(modelOf({ init: `x = ${DRAW}` }, true))).ownRemarks).toBeUndefined();
+  expect(byGroup(await check(modelOf({ init: `x = ${DRAW}` }, true))).general).toEqual([]);
 });
 
 it("a deadlock names the guard that its draw has made false", async () => {
@@ -108,8 +108,8 @@ it.each<[Parts, string[]]>([
   [{ units: `K == 2\nASSUME TLCSet(1, ${DRAW}) /\\ TLCSet(K, 0)`, next: "x' = TLCGet(K)" }, []],
   [{ units: `ASSUME \\A k \\in 1..2 : TLCSet(k, ${DRAW})`, next: `x' = TLCGet("level") % 2` }, []],
 ])("a simulation says whether all runs share the sample of %j", async (parts, codes) => {
-  const { ownRemarks = [] } = toReleasedFields(await simulate(modelOf(parts), { runs: 1, engine: "reference" }));
-  expect(ownRemarks.map(({ code }) => code)).toEqual(codes);
+  const { general } = byGroup(await simulate(modelOf(parts), { runs: 1, engine: "reference" }));
+  expect(general.map(({ code }) => code)).toEqual(codes);
 });
 
 describe.each([false, true])("a simulation that picks the action first: %s", (picksActionFirst) => {

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { type CheckOptions, check } from "../../../src/index.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
+import { byGroup } from "../../support/remarks.js";
 
 const { raw } = String;
 
@@ -18,7 +19,7 @@ Claim == n < 5000
 ====`;
   const file = { name: "M.cfg", text: `INIT Init NEXT Next INVARIANT Claim ${config}` };
   const result = await check(present(compileTla(text, { name: "M.tla", config: file }).model), options);
-  return result.ownRemarks ?? [];
+  return byGroup(result).general;
 }
 
 const SWALLOWED = raw`\E i \in todo : Start(i) \/ Tick`;

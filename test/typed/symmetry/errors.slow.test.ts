@@ -2,7 +2,6 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import type { CheckOptions } from "../../../src/check/options.js";
-import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { OpenCheckpoint, saveCheckpoint } from "../../../src/node/checkpoint-file.js";
 import type { CheckSettings } from "../../../src/node/saved-file-types.js";
@@ -185,8 +184,8 @@ it(`${SPECS} random specs with possible and real errors come out as without redu
     if (whole.cut !== undefined) continue;
     const [found, reference] = [await check(model, all), await check(model, { ...all, engine: "reference" })];
     const shown = `seed ${seed}\n${text}`;
-    const { seconds: _, engine: __, ...plain } = toReleasedCheck(found);
-    expect(toReleasedCheck(reference), shown).toMatchObject(plain);
+    const { seconds: _, engine: __, ...plain } = found;
+    expect(reference, shown).toMatchObject(plain);
     if (found.symmetry?.unreduced === undefined) reduced += 1;
     else again += 1;
     expect(outcome(found), shown).toEqual(outcome(whole));

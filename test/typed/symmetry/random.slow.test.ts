@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { listFindings } from "../../../src/engine/remarks/caveat.js";
 import { type CheckResult, check } from "../../../src/index.js";
 import { BreadthFirst } from "../../../src/search/breadth-first.js";
 import { OrbitSystem, type Representative } from "../../../src/search/orbit-system.js";
@@ -75,13 +76,13 @@ function flaw({ model, exchange, states }: Drawn, standing: Representative<State
 }
 
 /** What a search reports whether or not it is reduced. */
-function verdict({ status, claims, counts, faults, findings }: CheckResult) {
+function verdict({ status, claims, counts, faults, remarks }: CheckResult) {
   return {
     status,
     claims: claims.map(({ name, status: became, trace }) => [name, became, trace?.states.length]),
     depth: counts.depth,
     faults: faults.length,
-    findings: findings.map((finding) => finding.kind),
+    findings: listFindings({ remarks }).map(({ code }) => code),
   };
 }
 
@@ -115,7 +116,7 @@ describe(`${SPECS} random symmetric specs (seed ${SEED})`, () => {
       const labelled = modelOf(text + MANY_PERMUTATIONS);
       const [found, tried] = [await check(labelled, { continue: true }), await check(model, { continue: true })];
       const summaryOf = (result: CheckResult) => [
-        verdict({ ...result, findings: [] }),
+        verdict({ ...result, remarks: [] }),
         result.counts,
         result.symmetry?.unreduced,
       ];

@@ -1,8 +1,10 @@
 import { describe, expect, it } from "vitest";
 import type { Datum } from "../../../src/engine/datum.js";
+import { emptiedClaimOf } from "../../../src/engine/finding.js";
 import type { Trace } from "../../../src/engine/result.js";
 import { type CheckOptions, type CheckResult, check, compile } from "../../../src/index.js";
 import { readerFor, textOf } from "../../support/models.js";
+import { byGroup } from "../../support/remarks.js";
 import { modelOf } from "../../support/spec.js";
 
 const checked = (lines: readonly string[], options: CheckOptions = {}): Promise<CheckResult> =>
@@ -79,7 +81,7 @@ describe.each(engines)("the %s engine", (engine) => {
       ["var turn: A = any", "action Pass(a in A) { turn := a }", "reachable R: exists i in A: turn == i"],
       { engine },
     );
-    expect([result.counts.states, result.findings]).toEqual([1, []]);
+    expect([result.counts.states, byGroup(result).findings]).toEqual([1, []]);
   });
 
   it("finds nothing wrong with an implication whose left side is true for another member", async () => {
@@ -91,8 +93,8 @@ describe.each(engines)("the %s engine", (engine) => {
       "invariant J: forall i in A: (size(s) > 1 => i in s)",
     ];
     for (const symmetry of [true, false]) {
-      const { findings } = await checked(lines, { engine, symmetry });
-      expect(findings.map((found) => ("claim" in found ? found.claim : found.kind))).toEqual(["J"]);
+      const { findings } = byGroup(await checked(lines, { engine, symmetry }));
+      expect(findings.map((found) => emptiedClaimOf(found) ?? found.code)).toEqual(["J"]);
     }
   });
 

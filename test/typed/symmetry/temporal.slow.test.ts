@@ -3,13 +3,14 @@ import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
 import { compareExpectations, unreducedOptions } from "../../../src/check/expectations.js";
 import type { CheckOptions } from "../../../src/check/options.js";
-import { toReleasedCheck } from "../../../src/engine/remarks/released-fields.js";
+import { emptiedClaimOf } from "../../../src/engine/finding.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { compile } from "../../../src/steps/compile.js";
 import type { Model } from "../../../src/steps/model.js";
 import { difference } from "../../steps/random/compare.js";
 import { diskIfForced } from "../../support/forced-archive.js";
 import { seeded } from "../../support/mutations.js";
+import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { MANY_PERMUTATIONS } from "../../support/symmetric.js";
 import { symmetricTemporalSpec } from "../../support/symmetric-temporal.js";
@@ -27,7 +28,7 @@ function modelOf(text: string, abstract = "", name?: string): Model {
 
 /** Returns what does not depend on the reduction. */
 function verdictOf(result: CheckResult) {
-  const { status, claims, counts, faults, findings } = toReleasedCheck(result);
+  const { status, claims, counts, faults, findings } = byGroup(result);
   return {
     status,
     claims: claims.map((claim) => [
@@ -37,7 +38,7 @@ function verdictOf(result: CheckResult) {
     ]),
     depth: counts.depth,
     faults: faults.length,
-    findings: findings.flatMap((each) => ("claim" in each && each.claim === "Step" ? [] : each.kind)),
+    findings: findings.flatMap((each) => (emptiedClaimOf(each) === "Step" ? [] : each.code)),
   };
 }
 

@@ -34,7 +34,7 @@ export const busyWaits: Doubt<Model> = {
     // A variant with further moves may have seen no standstill.
     carry: (found, { addsMoves }) => (addsMoves ? { ...found, standstill: undefined } : found),
     questions: listRenumberedQuestions,
-    restate: (result) => replaceRemarks("worded", result, listRemarks("worded", result).map(withAdviceOnBounds)),
+    restate: (result) => replaceRemarks("general", result, listRemarks("general", result).map(withAdviceOnBounds)),
   },
   inProof: { needsCheck: (_, proved) => proved.some(({ name }) => name === "deadlock") },
 };
@@ -62,7 +62,7 @@ function screenBusyWaits(ofVariant: Question, base: CheckResult, model: Outline,
     ...ofVariant,
     async answer(search) {
       const screened = await ofVariant.answer(search);
-      const stuck = listRemarks("worded", screened(base)).find(({ code }) => code === "possible busy wait");
+      const stuck = listRemarks("general", screened(base)).find(({ code }) => code === "possible busy wait");
       if (!stuck && !hasRemark(screened(base), "busy wait undecided")) return screened;
       // The real spec uses up its budget however small the variant is, so the interpreter would be slow.
       const amend = await ofReal?.answer((model, claims, own) => search(model, claims, { ...own, engine: undefined }));

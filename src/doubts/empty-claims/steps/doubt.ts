@@ -1,4 +1,5 @@
-import type { Finding } from "../../../engine/finding.js";
+import { findingOn } from "../../../engine/finding.js";
+import type { Remark } from "../../../engine/remark.js";
 import type { Doubt, Searched } from "../../../engine/remarks/doubt.js";
 import type { InterpretedEngine } from "../../../steps/engine.js";
 import { asWritten, type Model } from "../../../steps/model.js";
@@ -29,14 +30,14 @@ function textsOf(model: Model): ClaimTexts {
  * omitted, because they were not evaluated afterwards. Parts that were never evaluated are omitted, too: an outer part
  * is the reason.
  */
-function findVacuous(search: Searched<Model, InterpretedEngine>): Finding[] {
+function findVacuous(search: Searched<Model, InterpretedEngine>): Remark[] {
   const { model, engine, counters, undecided } = search;
   const sample = sampleOf(engine.system);
-  return model.sites.flatMap(({ kind, span, claim }, index): Finding[] => {
+  return model.sites.flatMap(({ kind, span, claim }, index): Remark[] => {
     const isIdle = (counters.evaluated[index] ?? 0) > 0 && counters.witnessed[index] === 0;
     if (search.orderDependentSites?.has(index) === true) return [];
     if (!isIdle || !undecided.has(claim) || isMetElsewhere(engine.program, index, sample)) return [];
-    const about = { claim: model.claims[claim]?.name ?? "", text: model.source.slice(span), span };
-    return [{ code: kind === "implies" ? "left side never true" : "always over an empty set", ...about }];
+    const about = { name: model.claims[claim]?.name ?? "", text: model.source.slice(span), span };
+    return [findingOn(kind === "implies" ? "left side never true" : "always over an empty set", about)];
   });
 }

@@ -1,5 +1,7 @@
 import { type ArmSet, hasArm } from "../../../engine/arms.js";
-import type { CheckResult, Finding } from "../../../engine/result.js";
+import { emptiedClaimOf, findingOn } from "../../../engine/finding.js";
+import type { Remark } from "../../../engine/remark.js";
+import type { CheckResult } from "../../../engine/result.js";
 import type { Model } from "../../../steps/model.js";
 import type { Claim } from "../../../typed/ir/ir.js";
 import { freeNamesIn } from "../../../typed/values/evaluation-rules.js";
@@ -10,13 +12,13 @@ export function withUntestedCalls(result: CheckResult, taken: ArmSet, { arms = [
   const found = arms
     .flatMap(({ reports }, arm) => (reports?.ifTaken === hasArm(taken, arm) ? reports.finding : []))
     .concat(claims.flatMap(findUnobserved))
-    .filter((finding) => "claim" in finding && holding.includes(finding.claim));
+    .filter((finding) => holding.some((name) => name === emptiedClaimOf(finding)));
   if (found.length === 0 || result.faults.length > 0) return result;
   return { ...result, remarks: [...found, ...result.remarks] };
 }
 
 /** Without an arm for its reads, any store is linearizable. */
-function findUnobserved({ name, span, linearizable }: Claim): Finding[] {
+function findUnobserved({ name, span, linearizable }: Claim): Remark[] {
   if (linearizable === undefined) return [];
   const { value, operations } = linearizable;
   const observers = operations
@@ -25,5 +27,5 @@ function findUnobserved({ name, span, linearizable }: Claim): Finding[] {
   if (observers.some((expr) => expr && freeNamesIn(expr).some(({ number }) => number === value.number))) return [];
   const cause = `no \`when\` or \`returns\` of ${name} reads \`${value.name}\``;
   const message = `${cause}, so every order of calls will do: give each operation an arm`;
-  return [{ code: "object never read", claim: name, text: name, message, span }];
+  return [findingOn("object never read", { name, message, span })];
 }

@@ -1,8 +1,9 @@
 import { present } from "../../../base/present.js";
 import { type ArmSet, hasArm, quoteStart } from "../../../engine/arms.js";
-import type { CheckNote } from "../../../engine/note.js";
-import { listRemarks, replaceRemarks } from "../../../engine/remark.js";
-import type { CheckResult, Finding } from "../../../engine/result.js";
+import { emptiedClaimOf, findingOn } from "../../../engine/finding.js";
+import { noteOn } from "../../../engine/note.js";
+import { type CodeOf, listRemarks, type Remark, replaceRemarks } from "../../../engine/remark.js";
+import type { CheckResult } from "../../../engine/result.js";
 import { resultOrFault } from "../../../engine/transition-system.js";
 import type { Expr, ExprNode, Named } from "../../../tla/core.js";
 import { oneLine } from "../../../tla/engine/explain/text.js";
@@ -29,8 +30,6 @@ import { Tautologies } from "../../shared/tla/tautologies.js";
  * A requirement is empty if one of its premises is never met, or if it is true by its form. A claim with only such
  * requirements is a finding. In any other claim, they are notes.
  */
-
-type Reason = Extract<Finding, { readonly claim: string }> & { readonly message: string };
 
 interface Judge {
   readonly machine: Machine;
@@ -68,7 +67,7 @@ export function withEmptyClaims(
     meanings: new Meanings(evaluator),
     strings: new StateStrings(spec),
   };
-  const notes: CheckNote[] = [];
+  const notes: Remark[] = [];
   let findings = listRemarks("finding", result);
   for (const named of new Map([...spec.invariants, ...spec.properties].map((each) => [each.name, each])).values()) {
     const parts = result.claims.filter(({ kind, name }) => kind !== "deadlock" && name === named.name);
@@ -86,7 +85,7 @@ export function withEmptyClaims(
 class JudgedClaim {
   readonly #absent: ReadonlyMap<string, ExprNode<"string">>;
   readonly #requirements: readonly Requirement[];
-  readonly #reasons: readonly (Reason | undefined)[];
+  readonly #reasons: readonly (Remark | undefined)[];
   readonly #isEmpty: boolean;
   readonly #unmet = new Map<Requirement, Premise | undefined>();
   readonly #hinted = new Set<string>();
@@ -108,7 +107,7 @@ class JudgedClaim {
     return this.#isEmpty && this.#requirements.every((each) => this.#unmetPremiseOf(each) && this.#isDeliberate(each));
   }
 
-  findings(): readonly Finding[] {
+  findings(): readonly Remark[] {
     if (!this.#isEmpty || this.#testsConstants()) return [];
     const reasons = this.#reasons.map((reason) => present(reason));
     const unmet = reasons.filter(({ code }) => code !== "true of every behaviour");
@@ -121,11 +120,11 @@ class JudgedClaim {
     return [this.#reason("true of every behaviour", body, message)];
   }
 
-  notes(): readonly CheckNote[] {
+  notes(): readonly Remark[] {
     if (this.#testsConstants()) {
       const { name, expr } = this.named;
       const message = `${name} reads no variable, so it tests only the constants, like an \`ASSUME\``;
-      return [{ code: "unchanged variables", name, message, span: (bodyOf(expr) ?? expr).span }];
+      return [noteOn("unchanged variables", { name, message, span: (bodyOf(expr) ?? expr).span })];
     }
     if (this.#isEmpty) return [];
     // A definition may be idle for only some of its arguments.
@@ -134,7 +133,7 @@ class JudgedClaim {
       !tested.has(each.term.expr) && !this.#isDeliberate(each) && !this.#repeatsPremise(each);
     const reasons = this.#requirements.flatMap((each, at) => (isNoted(each) ? (this.#reasons[at] ?? []) : []));
     const remarks = [...reasons, ...this.#misspellings()];
-    return remarks.map(({ message, span }) => ({ code: "idle part", name: this.named.name, message, span }));
+    return remarks.map(({ message, span }) => noteOn("idle part", { name: this.named.name, message, span }));
   }
 
   /** True for `2 * Quorum > N`, which other constants can violate, unlike `TRUE` or `1 = 1`. */
@@ -152,7 +151,7 @@ class JudgedClaim {
   }
 
   /** Finds the other strings that differ from one of the states only in case or punctuation. */
-  #misspellings(): readonly Pick<Reason, "message" | "span">[] {
+  #misspellings(): readonly Pick<Remark, "message" | "span">[] {
     const lettersOf = (text: string): string => text.toLowerCase().replaceAll(/[\s_-]/g, "");
     return [...this.#absent].flatMap(([text, { span }]) => {
       const similar = this.#hinted.has(text) ? undefined : this.judge.strings.similarTo(text);
@@ -162,17 +161,18 @@ class JudgedClaim {
   }
 
   /** Completes a finding about a temporal formula. */
-  withHint(finding: Finding): Finding {
-    const isOfLeftSide = finding.code === "leads from nowhere" || finding.code === "left side never true";
-    if (!isOfLeftSide || finding.claim !== this.named.name) return finding;
+  withHint(finding: Remark): Remark {
+    const { code } = finding;
+    const isOfLeftSide = code === "leads from nowhere" || code === "left side never true";
+    if (!isOfLeftSide || emptiedClaimOf(finding) !== this.named.name) return finding;
     const { start, end } = finding.span;
     const left = [...reachedFrom([this.named.expr])].find(({ span }) => span.start === start && span.end === end);
     if (left === undefined || this.#hintOn(left) === "") return finding;
-    const operator = finding.code === "leads from nowhere" ? "~>" : "=>";
-    return this.#about(finding.code, left, `is never true, so its \`${operator}\` holds trivially`);
+    const operator = code === "leads from nowhere" ? "~>" : "=>";
+    return this.#about(code, left, `is never true, so its \`${operator}\` holds trivially`);
   }
 
-  #whyEmpty(requirement: Requirement): Reason | undefined {
+  #whyEmpty(requirement: Requirement): Remark | undefined {
     const premise = this.#unmetPremiseOf(requirement);
     if (premise !== undefined) return this.#whyUnmet(premise);
     if (!this.#isTautology(requirement, this.#absent)) return undefined;
@@ -185,7 +185,7 @@ class JudgedClaim {
     return slice.every((term) => machine.evaluator.level(term) === Level.constant || tautologies.has(term));
   }
 
-  #whyUnmet({ kind, subject: { expr }, fork, outer, isOfStep }: Premise): Reason {
+  #whyUnmet({ kind, subject: { expr }, fork, outer, isOfStep }: Premise): Remark {
     const subscript = isOfStep ? subscriptAround({ premise: outer }) : undefined;
     const steps = subscript === undefined ? "" : ` when ${this.#quote(subscript.expr)} changes`;
     const scope = steps + this.judge.scope;
@@ -278,7 +278,7 @@ class JudgedClaim {
     );
   }
 
-  #about(code: Reason["code"], expr: Expr, predicate: string): Reason {
+  #about(code: CodeOf<"finding">, expr: Expr, predicate: string): Remark {
     const subject = this.#quote(expr);
     const searched = "binders" in expr && code === "always over an empty set" ? setsOf(expr.binders) : [expr];
     return this.#reason(code, expr, `in ${this.named.name}, ${subject} ${predicate}${this.#hintOn(...searched)}`);
@@ -288,8 +288,8 @@ class JudgedClaim {
     return quoteStart(oneLine(this.judge.machine.evaluator, expr));
   }
 
-  #reason(code: Reason["code"], { span }: Expr, message: string): Reason {
-    return { code, claim: this.named.name, text: this.judge.machine.spec.source.slice(span), message, span };
+  #reason(code: CodeOf<"finding">, { span }: Expr, message: string): Remark {
+    return findingOn(code, { name: this.named.name, message, span });
   }
 
   /** Names a string of the expressions that occurs in no state, preferably one with a similar string that does. */
@@ -324,7 +324,7 @@ function subscriptAround(place: Pick<Requirement, "premise">): Term | undefined 
   return premisesOf(place).findLast(({ kind }) => kind === "change")?.subject;
 }
 
-function distinct<T extends Pick<Finding, "span">>(remarks: readonly T[]): T[] {
+function distinct<T extends Pick<Remark, "span">>(remarks: readonly T[]): T[] {
   const keys = remarks.map(({ span }) => `${span.start} ${span.end}`);
   return remarks.filter((_, at) => keys.indexOf(present(keys[at])) === at);
 }

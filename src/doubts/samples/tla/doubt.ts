@@ -1,4 +1,5 @@
-import type { CheckNote } from "../../../engine/note.js";
+import { noteOn } from "../../../engine/note.js";
+import type { Remark } from "../../../engine/remark.js";
 import type { Doubt } from "../../../engine/remarks/doubt.js";
 import type { Spec } from "../../../tla/core.js";
 import type { TlaModel } from "../../../tla/engine/model.js";
@@ -14,16 +15,16 @@ export const samples: Doubt<TlaModel> = {
 };
 
 /** Returns a note for each call of an operator that has many values in Apalache, and one here. */
-function guessedElements(spec: Spec): readonly CheckNote[] {
+function guessedElements(spec: Spec): readonly Remark[] {
   const reached = reachedBy([...searchedIn(spec), ...aroundSearch(spec)]);
   const calls = reached.filter((expr) => guessOf(expr) !== undefined);
   const inLibrary = reachedFrom(calls.flatMap((call) => bodyOf(call) ?? []));
-  const notes = new Map<number, CheckNote>();
+  const notes = new Map<number, Remark>();
   for (const call of calls) {
     const name = guessOf(call);
     if (name === undefined || inLibrary.has(call)) continue;
     const message = `only one value of \`${name}\` was tried, but Apalache tries all: for that, write \`\\E x \\in S\``;
-    notes.set(spec.source.origin(call.span).start, { code: "one element guessed", name, message, span: call.span });
+    notes.set(spec.source.origin(call.span).start, noteOn("one element guessed", { name, message, span: call.span }));
   }
   return [...notes].sort(([one], [other]) => one - other).map(([, note]) => note);
 }

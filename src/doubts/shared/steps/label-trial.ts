@@ -1,13 +1,14 @@
 import type { AddedLabels } from "../../../base/joined-code.js";
 import type { Outline } from "../../../engine/outline.js";
+import type { Caveat } from "../../../engine/remarks/caveat.js";
 import type { CheckVariant } from "../../../engine/remarks/doubt.js";
-import type { CallCaveat, ClaimResult } from "../../../engine/result.js";
+import type { ClaimResult } from "../../../engine/result.js";
 import type { Model } from "../../../steps/model.js";
 import { DEADLOCK, failuresBefore, faultsOf, hasPassed, isUnrefuted, undecidedIn } from "../claims.js";
 import { labelVariant } from "./joined-steps.js";
 
 /** The outcome of the claims with some labels. */
-export interface Trial extends Pick<CallCaveat, "claims" | "faults" | "undecided"> {
+export interface Trial extends Pick<Caveat, "claims" | "faults" | "undecided"> {
   /** The names of the claims that would fail, or end in an error. */
   readonly broken: readonly string[];
   /** Those that would do so perhaps only because an `at` or the fairness lacks the new label. */

@@ -1,5 +1,6 @@
-import type { Finding } from "../../../engine/finding.js";
+import { findingOn } from "../../../engine/finding.js";
 import type { Outline } from "../../../engine/outline.js";
+import type { Remark } from "../../../engine/remark.js";
 import type { Doubt } from "../../../engine/remarks/doubt.js";
 
 export const uncheckedClaims: Doubt = {
@@ -7,7 +8,7 @@ export const uncheckedClaims: Doubt = {
 };
 
 /** Returns the claims that no model checks. If the chosen model checks none, only this is reported. */
-function findUncheckedClaims({ chosen, claims }: Outline): Finding[] {
+function findUncheckedClaims({ chosen, claims }: Outline): Remark[] {
   const counts = ["states", "steps", "depth"];
   const expected = chosen?.expectations ?? [];
   if (
@@ -16,7 +17,7 @@ function findUncheckedClaims({ chosen, claims }: Outline): Finding[] {
     expected.length > 0 &&
     expected.every(({ kind }) => counts.includes(kind))
   ) {
-    return claims.length === 0 ? [] : [{ code: "model checks no claim", name: chosen.name, span: chosen.span }];
+    return claims.length === 0 ? [] : [findingOn("model checks no claim", { name: chosen.name, span: chosen.span })];
   }
-  return claims.flatMap(({ name, span, unnamed }) => (unnamed ? [{ code: "no model checks", name, span }] : []));
+  return claims.flatMap(({ name, span, unnamed }) => (unnamed ? [findingOn("no model checks", { name, span })] : []));
 }

@@ -1,4 +1,5 @@
-import type { CheckNote } from "../../../engine/note.js";
+import { noteOn } from "../../../engine/note.js";
+import type { Remark } from "../../../engine/remark.js";
 import type { Doubt } from "../../../engine/remarks/doubt.js";
 import type { Definition, Expr, Spec } from "../../../tla/core.js";
 import type { TlaModel } from "../../../tla/engine/model.js";
@@ -42,7 +43,7 @@ export const uncheckedClaims: Doubt<TlaModel> = {
 };
 
 /** Returns a note for each definition that looks like a claim, and that the configuration does not check. */
-export function uncheckedPredicates(spec: Spec, listSiblings?: () => readonly TextFile[]): readonly CheckNote[] {
+export function uncheckedPredicates(spec: Spec, listSiblings?: () => readonly TextFile[]): readonly Remark[] {
   const { definitions, theorems } = formulasOf(spec);
   const used = reachedFrom([...searchedIn(spec), ...spec.postconditions, ...spec.possible].map(({ expr }) => expr));
   const invariants = new Set(theorems.flatMap((each) => conclusionsOf(each, true)));
@@ -84,11 +85,11 @@ export function uncheckedPredicates(spec: Spec, listSiblings?: () => readonly Te
   });
 }
 
-function noteOf({ definition: { name, span }, level }: Formula, parts: readonly Formula[]): CheckNote {
+function noteOf({ definition: { name, span }, level }: Formula, parts: readonly Formula[]): Remark {
   const entry = `${level === Level.state ? "INVARIANT" : "PROPERTY"} ${name}`;
   const covered = parts.length === 0 ? "" : `, which covers ${parts.map((each) => each.definition.name).join(", ")}`;
   const message = `${name} is not checked: if it is a claim, add \`${entry}\`${covered}`;
-  return { code: "predicate not checked", name, message, entry, span };
+  return noteOn("predicate not checked", { name, message, entry, span });
 }
 
 function isAboutSearch({ body }: Definition): boolean {

@@ -1,5 +1,5 @@
 import type { StampVariant } from "../../../engine/language.js";
-import { listRemarks, replaceRemarks } from "../../../engine/remark.js";
+import { listRemarks, replaceRemarks, subjectOf } from "../../../engine/remark.js";
 import type { Doubt } from "../../../engine/remarks/doubt.js";
 import type { CheckResult } from "../../../engine/result.js";
 import type { InterpretedEngine } from "../../../steps/engine.js";
@@ -36,7 +36,7 @@ export const untakenCode: Doubt<Model, InterpretedEngine> = {
 /** A step that only removes a message changes nothing in a set. */
 function withoutIdleSteps(found: CheckResult, { transfers = [] }: StampVariant): CheckResult {
   const findings = listRemarks("finding", found).filter(
-    (each) => each.code !== "step changes nothing" || !transfers.includes(each.name),
+    (each) => each.code !== "step changes nothing" || !transfers.includes(subjectOf(each)),
   );
   return replaceRemarks("finding", found, findings);
 }

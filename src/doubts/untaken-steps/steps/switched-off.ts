@@ -3,9 +3,9 @@ import { present } from "../../../base/present.js";
 import { unlessThrown } from "../../../base/unless-thrown.js";
 import type { Datum } from "../../../engine/datum.js";
 import { isFairTo } from "../../../engine/finding.js";
-import type { CheckNote } from "../../../engine/note.js";
-import { listRemarks, replaceRemarks } from "../../../engine/remark.js";
-import type { CheckResult, Finding } from "../../../engine/result.js";
+import { noteOn } from "../../../engine/note.js";
+import { listRemarks, type Remark, replaceRemarks, subjectOf } from "../../../engine/remark.js";
+import type { CheckResult } from "../../../engine/result.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import { evaluate } from "../../../typed/interpreter/semantics/expressions.js";
 import { Frame, type State } from "../../../typed/interpreter/semantics/frame.js";
@@ -40,18 +40,14 @@ export function withoutSwitchedOff(result: CheckResult, program: Program): Check
   );
   if (idle.length === 0 || result.counts.steps === 0 || program.model.constants.length === 0) return result;
   const steps = new SwitchedOff(program);
-  const off = idle.filter(({ name }) => steps.causeOf(name) !== undefined);
-  const isShown = (finding: Finding): boolean => !off.some((each) => each === finding || isFairTo(finding, each.name));
-  const notes = off
-    .filter(({ name }) => steps.causeOf(name) === "size")
-    .map(
-      ({ name, span }): CheckNote => ({
-        code: "branch never taken",
-        name,
-        message: `${name} is never taken with these constants`,
-        span,
-      }),
-    );
+  const off = idle.filter((each) => steps.causeOf(subjectOf(each)) !== undefined);
+  const isShown = (finding: Remark): boolean =>
+    !off.some((each) => each === finding || isFairTo(finding, subjectOf(each)));
+  const notes = off.flatMap((finding) => {
+    const name = subjectOf(finding);
+    const message = `${name} is never taken with these constants`;
+    return steps.causeOf(name) === "size" ? noteOn("branch never taken", { name, message, span: finding.span }) : [];
+  });
   return replaceRemarks("finding", result, [...listRemarks("finding", result).filter(isShown), ...notes]);
 }
 

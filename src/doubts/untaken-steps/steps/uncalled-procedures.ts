@@ -1,15 +1,16 @@
-import type { Finding } from "../../../engine/result.js";
+import { findingOn } from "../../../engine/finding.js";
+import type { Remark } from "../../../engine/remark.js";
 import type { Model } from "../../../steps/model.js";
 import { declarationsOf } from "../../../steps/syntax/visit.js";
 
 /** Imported procedures are left out: a spec may use only a part of a library. */
-export function findUncalledProcedures({ processes, tree }: Model): Finding[] {
+export function findUncalledProcedures({ processes, tree }: Model): Remark[] {
   const calls = processes.flatMap(({ labels }) => labels).flatMap(({ copyOf }) => copyOf?.calls ?? []);
   const called = new Set(calls.map(({ procedure }) => procedure));
-  return declarationsOf(tree.spec.declarations, "procedure").flatMap((declaration): Finding[] => {
+  return declarationsOf(tree.spec.declarations, "procedure").flatMap((declaration): Remark[] => {
     const { text: name, span } = declaration.name;
     if (called.has(name) || tree.imported.has(declaration)) return [];
     const message = `no process calls the procedure ${name}`;
-    return [{ code: "procedure never called", name, message, span }];
+    return [findingOn("procedure never called", { name, message, span })];
   });
 }

@@ -1,6 +1,6 @@
 import { isFairTo } from "../../../engine/finding.js";
-import { listRemarks } from "../../../engine/remark.js";
-import type { CheckResult, Finding } from "../../../engine/result.js";
+import { listRemarks, type Remark, subjectOf } from "../../../engine/remark.js";
+import type { CheckResult } from "../../../engine/result.js";
 import { Processes } from "../../../tla/engine/explain/processes.js";
 import type { Machine } from "../../../tla/engine/machine.js";
 import { reachedFrom } from "../../../tla/evaluate/index.js";
@@ -8,18 +8,18 @@ import { analysisOf, forgetAnalyses, SwitchedOff, withoutWarnings } from "../../
 import { raisesAlarm } from "./alarms.js";
 
 /** Removes the findings about actions that stutter on purpose, that constants switch off, or that a claim forbids. */
-export function withoutDeliberate(machine: Machine, result: CheckResult): readonly Finding[] {
+export function withoutDeliberate(machine: Machine, result: CheckResult): readonly Remark[] {
   const findings = listRemarks("finding", result);
-  const idle = findings.flatMap((each) => (each.code === "step never taken" ? [each] : []));
-  const actions = (): SwitchedOff => analysisOf(machine, new Set(idle.map(({ name }) => name)));
-  const isDeliberate = (finding: Finding): boolean => {
-    if (finding.code === "step changes nothing")
-      return !hasPrime(machine, finding.name) || actions().isMeantToStutter(finding.name);
-    if (finding.code !== "step never taken") return idle.some(({ name }) => isFairTo(finding, name));
-    if (isNeverMeant(machine, finding.name)) return true;
+  const idle = findings.filter(({ code }) => code === "step never taken").map(subjectOf);
+  const actions = (): SwitchedOff => analysisOf(machine, new Set(idle));
+  const isDeliberate = (finding: Remark): boolean => {
+    const name = subjectOf(finding);
+    if (finding.code === "step changes nothing") return !hasPrime(machine, name) || actions().isMeantToStutter(name);
+    if (finding.code !== "step never taken") return idle.some((step) => isFairTo(finding, step));
+    if (isNeverMeant(machine, name)) return true;
     // Constants break such a model on purpose, even if they leave it no step.
-    if (result.status === "fails" && actions().causeOf(finding.name) === "flag") return true;
-    return actions().excuseOf(finding.name) !== undefined;
+    if (result.status === "fails" && actions().causeOf(name) === "flag") return true;
+    return actions().excuseOf(name) !== undefined;
   };
   const kept = withoutWarnings(machine, () => findings.filter((finding) => !isDeliberate(finding)));
   forgetAnalyses(machine);

@@ -1,5 +1,6 @@
 import { cached } from "../../../base/cached.js";
-import type { AlgorithmProcess, FaultResult, Finding, TraceStep, TraceVariable, Wait } from "../../../engine/result.js";
+import { type Remark, subjectOf } from "../../../engine/remark.js";
+import type { AlgorithmProcess, FaultResult, TraceStep, TraceVariable, Wait } from "../../../engine/result.js";
 import type { ProcessPosition } from "../../../engine/step-code.js";
 import type { Part } from "../../../engine/transition-system.js";
 import type { Expr } from "../../core.js";
@@ -101,15 +102,21 @@ export class Processes {
     return this.#compounds.includes(source.origin(span).start);
   }
 
-  /** Adds a message to a finding about an action of the translation. */
-  reword(finding: Finding): Finding {
+  /** Restates a finding about an action of the translation in the terms of the algorithm. */
+  reword(finding: Remark): Remark {
     if (finding.code !== "step never taken" && finding.code !== "step changes nothing") return finding;
-    if (finding.name === "Terminating" && finding.code === "step never taken" && this.#routines.length > 0)
-      return { ...finding, message: "the algorithm never terminates" };
-    const label = this.places[this.#machine.instances.findIndex(({ name }) => name === finding.name)]?.label;
+    const step = subjectOf(finding);
+    const reworded = (message: string): Remark => ({
+      ...finding,
+      message,
+      details: { name: step, isOfAlgorithm: true },
+    });
+    if (step === "Terminating" && finding.code === "step never taken" && this.#routines.length > 0)
+      return reworded("the algorithm never terminates");
+    const label = this.places[this.#machine.instances.findIndex(({ name }) => name === step)]?.label;
     if (label === undefined) return finding;
     const what = finding.code === "step never taken" ? "is never taken" : "never changes anything";
-    return { ...finding, message: `the step at label ${label.name} of ${label.routine.name} ${what}` };
+    return reworded(`the step at label ${label.name} of ${label.routine.name} ${what}`);
   }
 
   /** Adds a hint to an error in a formula that takes the locals of all processes for one value. */

@@ -57,7 +57,7 @@ export class RandomCalls {
     if (result.status !== "holds") return [];
     const remarks = this.#spec.postconditions.flatMap((each) => this.#remarksOn([each], [each.name]));
     return remarks.filter(
-      ({ span }) => !listRemarks("worded", result).some((known) => known.span.start === span.start),
+      ({ span }) => !listRemarks("general", result).some((known) => known.span.start === span.start),
     );
   }
 

@@ -1,9 +1,9 @@
 import { cached } from "../../../base/cached.js";
 import { listAcceptedBounds } from "../../../base/config-expectations.js";
 import type { Span } from "../../../base/source.js";
-import type { Finding } from "../../../engine/finding.js";
+import { findingOn } from "../../../engine/finding.js";
 import type { InexactView } from "../../../engine/language.js";
-import { type DetailedRemark, remarkOn } from "../../../engine/remark.js";
+import { type Remark, remarkOn } from "../../../engine/remark.js";
 import type { Declaration, Expr, Named } from "../../core.js";
 import { childTermsOf } from "../../evaluate/children.js";
 import {
@@ -35,12 +35,12 @@ const UNCHECKED = "Errors in hidden variables are not checked, such as a wrong t
  *
  * @param isFinished true if a search has visited all views
  */
-export function remarkOnView(machine: Machine, view: Named, isFinished = true): Finding | DetailedRemark {
+export function remarkOnView(machine: Machine, view: Named, isFinished = true): Remark {
   const { name, expr } = view;
   const obstacle = isFinished ? obstacleAfterSearch(machine, view) : findObstacle(machine, view, { isFinished });
   if (obstacle !== undefined) {
     const checked = `only one state with each value of the \`VIEW\` ${name} was checked and expanded`;
-    return { code: "view assumed", name, span: obstacle.span, message: `${checked}, but ${obstacle.clause}` };
+    return findingOn("view assumed", { name, span: obstacle.span, message: `${checked}, but ${obstacle.clause}` });
   }
   const exact = `the \`VIEW\` ${name} is exact: no guard, claim or listed variable depends on what it hides`;
   const message = hiddenBy(machine, view).length === 0 ? exact : `${exact}. ${UNCHECKED}`;

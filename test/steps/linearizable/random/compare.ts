@@ -1,5 +1,6 @@
 import { deepStrictEqual, ok } from "node:assert";
 import { isDeepStrictEqual } from "node:util";
+import { emptiedClaimOf } from "../../../../src/engine/finding.js";
 import {
   type CheckOptions,
   type CheckResult,
@@ -130,14 +131,12 @@ export function unusedArms({ histories, verdict }: Oracle): readonly string[] {
   return arms.filter((arm) => !verdict.usedArms.has(arm));
 }
 
-function compareFindings({ findings }: CheckResult, oracle: Oracle, text: string): void {
+function compareFindings({ remarks }: CheckResult, oracle: Oracle, text: string): void {
   const { claim, seen } = oracle.histories;
-  const own = findings.filter((finding) => "claim" in finding && finding.claim === claim.name);
-  const arms = own.flatMap(({ kind, span }) =>
-    kind === "left side never true" ? text.slice(span.start, span.end) : [],
-  );
+  const own = remarks.filter((each) => emptiedClaimOf(each) === claim.name);
+  const arms = own.flatMap(({ code, span }) => (code === "arm never used" ? text.slice(span.start, span.end) : []));
   deepStrictEqual({ unusedArms: arms }, { unusedArms: unusedArms(oracle) });
-  const hasOverlap = own.every(({ kind }) => kind !== "always over an empty set");
+  const hasOverlap = own.every(({ code }) => code !== "calls never overlap");
   if (seen.has("overlap") || !seen.has("overlap with an abandoned call"))
     deepStrictEqual({ hasOverlap }, { hasOverlap: seen.has("overlap") });
 }

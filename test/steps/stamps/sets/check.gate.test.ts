@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { Agenda } from "../../../../src/agenda/agenda.js";
-import { toReleasedCheck } from "../../../../src/engine/remarks/released-fields.js";
 import { describeAttempt, formatVariant } from "../../../../src/report/remarks/renumbering.js";
+import { byGroup } from "../../../support/remarks.js";
 import { checkUpTo, readSpec, statusesOf } from "./traps.js";
 
 const BLOWUP = readSpec("../../../../bench/models/renumbering/lossy_blowup");
@@ -34,17 +34,18 @@ describe("a check with sets of messages", { timeout: 120_000 }, () => {
   });
 
   test("does not say that a step which only receives changes nothing", async () => {
-    const { status, renumbering, findings } = toReleasedCheck(
+    const { status, renumbering, findings } = byGroup(
       await checkUpTo(`${BLOWUP}action Drop { receive _ from answers }`, 10_000),
     );
     expect([status, renumbering?.counts.states, findings]).toEqual(["holds", 97, []]);
   });
 
   test("says that a step without messages changes nothing", async () => {
-    const { renumbering, findings } = toReleasedCheck(
-      await checkUpTo(`${BLOWUP}action Idle { asked := asked }`, Infinity),
-    );
-    expect([renumbering?.variant, findings]).toMatchObject(["sets", [{ kind: "step changes nothing", name: "Idle" }]]);
+    const { renumbering, findings } = byGroup(await checkUpTo(`${BLOWUP}action Idle { asked := asked }`, Infinity));
+    expect([renumbering?.variant, findings]).toMatchObject([
+      "sets",
+      [{ code: "step changes nothing", details: { name: "Idle" } }],
+    ]);
   });
 
   test("decides the other claims beside a property, and leaves that to the real search", async () => {

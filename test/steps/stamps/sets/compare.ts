@@ -1,12 +1,13 @@
 import { expect } from "vitest";
 import { checkClaims } from "../../../../src/check/check-claims.js";
 import type { Outline } from "../../../../src/engine/outline.js";
-import { toReleasedFields } from "../../../../src/engine/remarks/released-fields.js";
+import { subjectOf } from "../../../../src/engine/remark.js";
 import type { CheckResult } from "../../../../src/engine/result.js";
 import { compile } from "../../../../src/steps/compile.js";
 import type { Model } from "../../../../src/steps/model.js";
 import { obstacleToSet } from "../../../../src/steps/stamps/sets/reads.js";
 import { setVariantWith } from "../../../../src/steps/stamps/sets/sets.js";
+import { byGroup } from "../../../support/remarks.js";
 import { randomSpec } from "./specs.js";
 
 export function modelOf(text: string): Model {
@@ -34,8 +35,8 @@ export function failuresOf({ claims, faults, exact }: CheckResult): readonly str
 }
 
 function listUntaken(result: CheckResult): readonly string[] {
-  const { findings } = toReleasedFields(result);
-  return findings.flatMap((each) => (each.kind === "step never taken" ? each.name : []));
+  const { findings } = byGroup(result);
+  return findings.flatMap((each) => (each.code === "step never taken" ? subjectOf(each) : []));
 }
 
 /** Compares the sets and their covering with a plain search of each spec. Returns how often each outcome has occurred. */
