@@ -8,7 +8,7 @@ import { adviseOnModel } from "./advice/after-check.js";
 import { joinWords } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
 import type { Style } from "./style.js";
-import { listFailures } from "./verdict.js";
+import { listFailures } from "./verdict/headline.js";
 
 /* Compares the result of one check with what its model expects. Unlike a test, the check may have stopped early. */
 

@@ -12,7 +12,7 @@ import { formatClaimBlocks, formatHeadingLines, formatRemarkBlocks } from "./tex
 import { formatTraceLines, type SourceDisplay } from "./trace.js";
 import { formatUnchecked, listForgotten, listShownNotes } from "./unchecked-claims.js";
 import { inLanguage } from "./values.js";
-import { listFailures } from "./verdict.js";
+import { listFailures } from "./verdict/headline.js";
 
 /** True if the runs found no initial state, so that they checked nothing. */
 export function hasNoInitialState({ status, endings, sample }: SimulationResult): boolean {

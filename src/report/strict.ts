@@ -35,7 +35,10 @@ export function formatStrictLines(result: CheckResult, warnings: readonly Warnin
 }
 
 /** Returns the sentences of a headline about warnings. A misread operator can also be the cause of a failure. */
-export function formatWarningSentences(warnings: readonly Warning[], isHolding: boolean): string[] {
+export function formatWarningSentences(
+  warnings: readonly Warning[],
+  { isHolding }: { readonly isHolding: boolean },
+): string[] {
   const doubts = isHolding ? nameDoubtfulWarnings(warnings) : [];
   const caveats = nameDoubtfulWarnings(warnings, "caveat");
   return [

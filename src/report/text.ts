@@ -43,7 +43,8 @@ import { firstTraceOf, groupByTrace } from "./titled-traces.js";
 import { formatTraceLines, type SourceDisplay, type TraceOptions } from "./trace.js";
 import { listShownNotes } from "./unchecked-claims.js";
 import { formatBrief, inLanguage } from "./values.js";
-import { formatVerdictLines, hasOnlyAssumptions } from "./verdict.js";
+import { hasOnlyAssumptions } from "./verdict/headline.js";
+import { formatVerdictLines } from "./verdict/lines.js";
 
 export interface ReportOptions extends ClaimSelection, SourceDisplay, Pick<AdviceOptions, "outline"> {
   /** True if the traces of `reachable` claims that hold are shown. */
@@ -101,7 +102,12 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
     const claims =
       isExpected && !full ? result.claims.filter(({ status }) => status !== "not selected") : result.claims;
     const hasTable = !hasOnlyAssumptions(result) && (full || !isOnlyFailure(result));
-    const [headline, ...basis] = formatVerdictLines(result, style, isExpected, full, warnings, options.source);
+    const [headline, ...basis] = formatVerdictLines(result, style, {
+      isExpected,
+      isFull: full,
+      warnings,
+      source: options.source,
+    });
     const [first = [], ...others] = formatClaimBlocks(ordered, display, (claim) =>
       claim === commented ? chosen?.doc : undefined,
     );

@@ -9,7 +9,8 @@ import { compileTla } from "../../src/languages/tla/index.js";
 import { adviseOnSize } from "../../src/report/advice/large-search.js";
 import { describeUnfinishedTest } from "../../src/report/advice/unfinished-test.js";
 import { plain } from "../../src/report/style.js";
-import { formatVerdictLines, wrapBriefly } from "../../src/report/verdict.js";
+import { wrapBriefly } from "../../src/report/verdict/basis.js";
+import { formatVerdictLines } from "../../src/report/verdict/lines.js";
 import { modelOf } from "../support/spec.js";
 import { obeySymmetry } from "./obey-symmetry.js";
 
@@ -148,6 +149,6 @@ it("a long check says in one sentence what its searches have covered, and a long
   );
   expect(lines).toContain("Events: Rise and Call.");
   expect(lines).toContain("Other runs may have a bug. Deadlock is not covered.");
-  expect(formatVerdictLines(result, plain, false, true).join()).toContain("That search is complete");
+  expect(formatVerdictLines(result, plain, { isFull: true }).join()).toContain("That search is complete");
   expect(describeUnfinishedTest(result, model, undefined).join()).toMatch(/the line `bounded \w+ \d+/);
 });

@@ -4,7 +4,7 @@ import { present } from "../../src/base/present.js";
 import { compile } from "../../src/index.js";
 import { strictStatusOfCheck } from "../../src/report/strict.js";
 import { plain } from "../../src/report/style.js";
-import { formatHeadline } from "../../src/report/verdict.js";
+import { formatHeadline } from "../../src/report/verdict/headline.js";
 
 const HEAD = `spec Keys
 type Key = seq of 0..2
@@ -96,6 +96,6 @@ it("the verdict on a sorted set names the warning, and keeps its status", async 
     def listed = [item for (_, item) in fold s = [] for entry in keys: append(s, entry)]
     invariant OldItemStaysFirst: head(listed) == 1`);
   const result = await check(present(model), { engine: "reference" });
-  expect(formatHeadline(result, plain, false, diagnostics)).toMatch(/^Holds.* see the warning W0108\.$/);
+  expect(formatHeadline(result, plain, { warnings: diagnostics })).toMatch(/^Holds.* see the warning W0108\.$/);
   expect(strictStatusOfCheck(result, diagnostics)).toBe("holds");
 });

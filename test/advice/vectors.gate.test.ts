@@ -4,7 +4,7 @@ import { present } from "../../src/base/present.js";
 import { compile } from "../../src/index.js";
 import { strictStatusOfCheck } from "../../src/report/strict.js";
 import { plain } from "../../src/report/style.js";
-import { formatHeadline } from "../../src/report/verdict.js";
+import { formatHeadline } from "../../src/report/verdict/headline.js";
 
 const HEAD = `spec Vectors
 type Node = 1..2
@@ -47,7 +47,7 @@ it.each([
 it("the verdict names the warning, and keeps its status", async () => {
   const { model, diagnostics } = compile(`${HEAD}action A { V[1][2] := 3 }  invariant Claim: V[1] <= V[2]`);
   const result = await check(present(model), { engine: "reference" });
-  expect(formatHeadline(result, plain, false, diagnostics)).toMatch(/^Holds.* see the warning W0108\.$/);
+  expect(formatHeadline(result, plain, { warnings: diagnostics })).toMatch(/^Holds.* see the warning W0108\.$/);
   expect(strictStatusOfCheck(result, diagnostics)).toBe(strictStatusOfCheck(result, []));
 });
 

@@ -10,7 +10,7 @@ import { checkFile } from "../../src/node/check-file.js";
 import { strictStatusOf } from "../../src/report/remarks/levels.js";
 import { remarksOf } from "../../src/report/remarks/remarks.js";
 import { plain } from "../../src/report/style.js";
-import { formatVerdictLines } from "../../src/report/verdict.js";
+import { formatVerdictLines } from "../../src/report/verdict/lines.js";
 import type { Snapshot } from "../../src/search/packed/checkpoint.js";
 import { restored, type Saved } from "../support/checkpoints.js";
 import { useCountingClock } from "../support/clock.js";
@@ -69,7 +69,7 @@ describe("a later search that does not finish", () => {
     for (const options of [{ maxStates: states }, { maxDepth: depth + 1 }, interruptingLater()]) {
       const result = await check(model, options);
       expect([result.status, strictOf(result)]).toEqual(["holds", "incomplete"]);
-      const verdict = formatVerdictLines(result, plain, false, false, []).join("\n");
+      const verdict = formatVerdictLines(result, plain).join("\n");
       expect(verdict.match(/that search was|did not finish/g)).toEqual(["that search was"]);
     }
   });

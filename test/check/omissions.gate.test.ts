@@ -7,7 +7,7 @@ import { subjectOf } from "../../src/engine/remark.js";
 import { compileTla } from "../../src/languages/tla/index.js";
 import { formatVerdict } from "../../src/report/simulation.js";
 import { plain } from "../../src/report/style.js";
-import { formatHeadline } from "../../src/report/verdict.js";
+import { formatHeadline } from "../../src/report/verdict/headline.js";
 import { byGroup } from "../support/remarks.js";
 import { modelOf } from "../support/spec.js";
 

@@ -2,7 +2,8 @@ import { expect, it } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
 import { plain } from "../../src/report/style.js";
-import { formatHeadline, formatVerdictLines } from "../../src/report/verdict.js";
+import { formatHeadline } from "../../src/report/verdict/headline.js";
+import { formatVerdictLines } from "../../src/report/verdict/lines.js";
 import { compile } from "../../src/steps/compile.js";
 
 const EVEN = `spec Even
@@ -24,5 +25,5 @@ it.each([
 
 it("says that a proof can use lemmas only without the word `inductive`", async () => {
   const result = await check(present(compile(`${EVEN}invariant Twos: n mod 2 == 0`).model));
-  expect(formatVerdictLines(result, plain, false).join(" ")).toContain("Without the word `inductive`");
+  expect(formatVerdictLines(result, plain).join(" ")).toContain("Without the word `inductive`");
 });

@@ -12,7 +12,7 @@ import { type Run, saveRun } from "../../src/node/saved-run.js";
 import { formatInduction } from "../../src/report/induction.js";
 import { formatStrictLines, strictStatusOfCheck } from "../../src/report/strict.js";
 import { plain } from "../../src/report/style.js";
-import { formatHeadline } from "../../src/report/verdict.js";
+import { formatHeadline } from "../../src/report/verdict/headline.js";
 import { runInProcess, traceInProcess } from "../stored/trace-in-process.js";
 import { temporaryFolder } from "../support/files.js";
 import { inventRemark, inventRemarks, STRICT_STATUSES } from "../support/invented-remarks.js";

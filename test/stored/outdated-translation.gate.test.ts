@@ -6,7 +6,7 @@ import { withStoredChoice } from "../../src/cli/cluster/check.js";
 import { openStore } from "../../src/cli/cluster/open-store.js";
 import { modelOf, RUN_FILE, readRun } from "../../src/cli/cluster/run-files.js";
 import { openResumableCheck } from "../../src/node/resumable-check.js";
-import { listCaveats } from "../../src/report/verdict.js";
+import { listCaveats } from "../../src/report/verdict/headline.js";
 import { createJson } from "../../src/search/cluster/files.js";
 import { root } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";

@@ -26,7 +26,7 @@ import { formatSentenceFirst, formatStep, formatUnsaidAccesses } from "../../rep
 import { plain } from "../../report/style.js";
 import { listShownNotes } from "../../report/unchecked-claims.js";
 import { formatBindings } from "../../report/values.js";
-import { formatHeadline } from "../../report/verdict.js";
+import { formatHeadline } from "../../report/verdict/headline.js";
 import { isInSync } from "../../steps/modules/sync.js";
 import type { ExplorerSpec } from "../explorer-spec.js";
 import { type Places, placesOf } from "./places.js";
@@ -75,7 +75,7 @@ function firstTrace({ faults, claims }: CheckResult, model: Outline): Trace | un
 
 /** `✓ Holds — 765 states in 0.1 s`, `✗ Fails: Two — 12 states in 4 ms` */
 function textOf(result: CheckResult, hasPassed: boolean, warnings: readonly Warning[]): string {
-  const headline = formatHeadline(result, plain, false, warnings).replace(/: every reachable state[^.]*/, "");
+  const headline = formatHeadline(result, plain, { warnings }).replace(/: every reachable state[^.]*/, "");
   const [verdict, ...caveats] = headline.replace(/\.$/, "").split(". ");
   const sign = hasPassed ? "✓" : result.status === "incomplete" ? "?" : "✗";
   const expected = hasPassed && result.status === "fails" ? ", as expected" : "";

@@ -10,7 +10,7 @@ import { formatResult, selectionOf } from "../../report/formats/format-result.js
 import { isFigureFormat, isOfKind } from "../../report/formats/formats.js";
 import { sanitize } from "../../report/printable-text.js";
 import { firstTraceOf } from "../../report/titled-traces.js";
-import { formatVerdictLines } from "../../report/verdict.js";
+import { formatVerdictLines } from "../../report/verdict/lines.js";
 import { runOfOtherModel, unknownRun } from "../../steps/errors/runs.js";
 import { type CheckCommand, printReport } from "../check.js";
 import { loadFile, printDiagnostics } from "../compile-file.js";

@@ -81,7 +81,7 @@ function listDoubted(result: ProofResult, warnings: readonly Warning[]): string[
   const others = hasTranslation ? withoutAccepted(warnings, "file") : warnings;
   return [
     ...(names.length > 0 ? [`In doubt: ${joinWords(names)}.`] : []),
-    ...formatWarningSentences(others, result.status === "proved"),
+    ...formatWarningSentences(others, { isHolding: result.status === "proved" }),
   ];
 }
 

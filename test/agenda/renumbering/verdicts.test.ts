@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { check } from "../../../src/agenda/check.js";
-import { formatBasis } from "../../../src/report/verdict.js";
+import { formatBasis } from "../../../src/report/verdict/basis.js";
 import { codesOf, specNamed } from "./support.js";
 
 it.each([

@@ -3,7 +3,7 @@ import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
 import { strictStatusOfCheck } from "../../../src/report/strict.js";
 import { plain } from "../../../src/report/style.js";
-import { formatHeadline } from "../../../src/report/verdict.js";
+import { formatHeadline } from "../../../src/report/verdict/headline.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { remarkOnView } from "../../../src/tla/engine/views/exact-view.js";
 import { byGroup } from "../../support/remarks.js";
@@ -283,7 +283,7 @@ it("an exact view passes `--strict`, and the verdict still names it", async () =
   const result = await check(moduleOf({ fair: "WF_x(Next)", ...LIVE }).model);
   expect([result.counts.states, byGroup(result).findings]).toEqual([2, []]);
   expect(strictStatusOfCheck(result, [])).toBe("holds");
-  expect(formatHeadline(result, plain, false, [])).toContain("was visited, up to the `VIEW` V.");
+  expect(formatHeadline(result, plain)).toContain("was visited, up to the `VIEW` V.");
 });
 
 it("a view that hides a read gives no verdict", async () => {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type CheckFileOptions, checkFile } from "../../../src/node/check-file.js";
 import { plain } from "../../../src/report/style.js";
-import { formatHeadline } from "../../../src/report/verdict.js";
+import { formatHeadline } from "../../../src/report/verdict/headline.js";
 import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 

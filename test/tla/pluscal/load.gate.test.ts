@@ -7,7 +7,7 @@ import { check } from "../../../src/index.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
 import { loadRun, saveRun } from "../../../src/node/saved-run.js";
 import { compileTlaInput } from "../../../src/node/tla-files.js";
-import { listCaveats } from "../../../src/report/verdict.js";
+import { listCaveats } from "../../../src/report/verdict/headline.js";
 import { rewriteModule } from "../../../src/tla/pluscal/rewrite.js";
 import { temporaryFolder } from "../../support/files.js";
 

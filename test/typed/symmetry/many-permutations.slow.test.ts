@@ -6,7 +6,7 @@ import type { CheckResult } from "../../../src/engine/result.js";
 import { OpenCheckpoint, saveCheckpoint } from "../../../src/node/checkpoint-file.js";
 import type { CheckSettings } from "../../../src/node/saved-file-types.js";
 import { plain } from "../../../src/report/style.js";
-import { formatVerdictLines } from "../../../src/report/verdict.js";
+import { formatVerdictLines } from "../../../src/report/verdict/lines.js";
 import { BreadthFirst } from "../../../src/search/breadth-first.js";
 import { OrbitSystem } from "../../../src/search/orbit-system.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
