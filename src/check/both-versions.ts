@@ -1,5 +1,6 @@
 import type { PlusCalUsed, Renewed } from "../base/pluscal.js";
 import { present } from "../base/present.js";
+import { isRequested } from "../engine/cut.js";
 import type { CheckResult, Status } from "../engine/result.js";
 import { type Clock, startClock, withTimeLimit } from "./clock.js";
 import { withRemarksOfOther } from "./outcome/carry-remarks.js";
@@ -41,7 +42,7 @@ export class Versions<C extends { readonly renewed?: Renewed<C> | undefined }> {
   *[Symbol.iterator](): Generator<C> {
     if (this.ofFile === undefined) yield this.#compilation;
     const [{ renewed }, { cut, isHunt, status }] = [this.#compilation, present(this.ofFile)];
-    const isStopped = cut?.kind === "time" || cut?.kind === "interrupted";
+    const isStopped = cut?.kind === "time" || isRequested(cut);
     // A hunt in the algorithm might never end.
     const hasFind = isHunt && status === "fails";
     if (renewed !== undefined && !isStopped && !hasFind) yield renewed.compilation;

@@ -105,7 +105,7 @@ function cutOf(
       return { kind: end, limit: maxDepth ?? 0 };
     case "stopped":
       if (signal?.aborted) return { kind: signal.reason === "memory" ? "memory" : "interrupted" };
-      if (failure === EXIT_REQUESTED) return { kind: "interrupted", isBySpec: true };
+      if (failure === EXIT_REQUESTED) return { kind: "exit" };
       return seconds === undefined ? { kind: "interrupted" } : { kind: "time", seconds };
     case "memory":
       if (failure === NUMBERS_EXHAUSTED) return { kind: "max-states", limit: states };

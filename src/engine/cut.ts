@@ -18,10 +18,11 @@ export type Cut =
   | { readonly kind: "disk"; readonly reason: string }
   /** `reason`: why a job has failed, or a file of the store cannot be used, as a clause. */
   | { readonly kind: "cluster"; readonly reason: string }
-  | {
-      readonly kind: "interrupted";
-      /** True if the spec has stopped the search, by `TLCSet("exit", TRUE)`. */
-      readonly isBySpec?: boolean | undefined;
-      /** True if it has then accepted a log: its postconditions are true. */
-      readonly isAccepted?: boolean | undefined;
-    };
+  | { readonly kind: "interrupted" }
+  /** The spec has stopped the search, by `TLCSet("exit", TRUE)`. `isAccepted`: its postconditions accept a log. */
+  | { readonly kind: "exit"; readonly isAccepted?: boolean | undefined };
+
+/** True if the user or the spec has asked the search to stop. */
+export function isRequested(cut: Cut | undefined): boolean {
+  return cut?.kind === "interrupted" || cut?.kind === "exit";
+}

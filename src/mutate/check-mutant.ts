@@ -51,7 +51,7 @@ export async function checkMutant(
 export function describeCut(cut: Cut | undefined): string {
   if (cut?.kind === "max-states") return `more than ${groupDigits(cut.limit)} states`;
   if (cut?.kind === "max-depth") return `a depth of more than ${groupDigits(cut.limit)}`;
-  if (cut?.kind === "interrupted" && cut.isBySpec) return "the spec ended the search";
+  if (cut?.kind === "exit") return "the spec ended the search";
   return cut?.kind === "memory" ? "memory ran out" : "time ran out";
 }
 

@@ -86,7 +86,7 @@ describe("a saved run", () => {
   it.each(["itf", "csv"])("has no %s for an error without a trace", (format) => {
     const path = join(temporaryFolder(), "a.run");
     const faults = everything.faults.map((fault) => ({ ...fault, trace: { states: [], variables: [] } }));
-    saveRun(path, { result: toReleasedCheck(result({ status: "fails", faults })), source });
+    saveRun(path, { result: result({ status: "fails", faults }), source });
     const refused = { status: 2, stdout: "", stderr: expect.stringMatching(/E0723.*saved without a trace/s) };
     expect(everystep(["trace", path, "-f", format])).toMatchObject(refused);
   });

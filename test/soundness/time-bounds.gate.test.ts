@@ -72,7 +72,7 @@ test("a search that the time cuts holds only within the constraint", async () =>
 });
 
 test("an exit, a temporal claim or a checkpoint leaves it incomplete", async () => {
-  const stopped = { status: "incomplete", cut: { isBySpec: true } };
+  const stopped = { status: "incomplete", cut: { kind: "exit" } };
   const keeper = { due: () => false, keep: vi.fn() };
   expect(await checkLate('TLCSet("exit", ~Hours(1))')).toMatchObject(stopped);
   vi.restoreAllMocks();

@@ -8,6 +8,7 @@ import { listFinders, RANDOM_RUN } from "../../check/outcome/trace.js";
 import { onlyFailures } from "../../check/outcome/untraced.js";
 import { graphClaims, selectClaims } from "../../check/select-claims.js";
 import { undecidedResult } from "../../check/undecided-result.js";
+import { isRequested } from "../../engine/cut.js";
 import type { Outline } from "../../engine/outline.js";
 import { hasRemark } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
@@ -214,6 +215,6 @@ function isWorthWalking({ status, exact, cut, counts }: CheckResult): boolean {
 
 /** True if the clock has ended a search at a depth at which a finite model still grows. */
 function isCutNearStart({ cut, counts }: CheckResult): boolean {
-  const isByClock = cut?.kind === "time" || cut?.kind === "interrupted";
+  const isByClock = cut?.kind === "time" || isRequested(cut);
   return isByClock && counts.states >= MIN_WIDE_STATES && counts.depth < MAX_EARLY_DEPTH;
 }

@@ -148,7 +148,7 @@ export function isGranted({ status }: Pick<ClaimResult, "status">): boolean {
 /** One behaviour suffices to accept a log. Any other claim, also that about deadlock, needs all states. */
 export function grantAcceptance(result: CheckResult): CheckResult {
   const { status, cut, claims, counts, gaps } = result;
-  const isAccepted = status === "incomplete" && cut?.kind === "interrupted" && cut.isAccepted && counts.states > 0;
+  const isAccepted = status === "incomplete" && cut?.kind === "exit" && cut.isAccepted && counts.states > 0;
   return isAccepted && gaps === undefined && claims.every((claim) => claim.status === "not selected")
     ? { ...result, status: "holds" }
     : result;

@@ -20,7 +20,7 @@ export function isResumable(result: CheckResult): boolean {
 
 /** True if time, memory, the disk or a signal has ended a search. On another machine, it may get further. */
 export function isCutByMachine(cut: Cut | undefined): cut is Cut {
-  return cut !== undefined && !isAtCount(cut) && !(cut.kind === "interrupted" && cut.isBySpec);
+  return cut !== undefined && !isAtCount(cut) && cut.kind !== "exit";
 }
 
 function isAtCount({ kind }: Cut): boolean {

@@ -1,3 +1,4 @@
+import { isRequested } from "../../engine/cut.js";
 import type { Outline } from "../../engine/outline.js";
 import { replaceRemarks } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult, FaultResult } from "../../engine/result.js";
@@ -83,7 +84,7 @@ function withoutProviso(found: CheckResult): CheckResult | undefined {
   if (found.faults.some(({ during }) => during === `${proviso.kind} ${proviso.name}`)) return undefined;
   const result = { ...withoutRemarksOn(proviso.name, found), claims: found.claims.slice(0, -1) };
   if (isGranted(proviso) || !found.exact) return result;
-  return found.cut?.kind === "time" || found.cut?.kind === "interrupted" ? withOnlyTraces(result) : undefined;
+  return found.cut?.kind === "time" || isRequested(found.cut) ? withOnlyTraces(result) : undefined;
 }
 
 /** Keeps only the verdicts that a trace proves. */
@@ -116,7 +117,7 @@ function* findPostponedViolation(
   check: Check,
 ): Plan<CheckResult | undefined> {
   const { status, cut } = result;
-  if (status === "fails" || cut === undefined || cut.kind === "time" || cut.kind === "interrupted") return undefined;
+  if (status === "fails" || cut === undefined || cut.kind === "time" || isRequested(cut)) return undefined;
   const full = yield* check({ maxStates: maxStatesAfter(result, options) });
   return full.status === "fails" ? full : undefined;
 }

@@ -1,6 +1,7 @@
 import type { Diagnostic, DiagnosticRelatedInformation } from "vscode-languageserver/node";
 import type { Span } from "../../base/source.js";
 import { assumedBy, describeAssumed } from "../../engine/assumed.js";
+import { isRequested } from "../../engine/cut.js";
 import { asLabelStep } from "../../engine/label-step.js";
 import type { Outline } from "../../engine/outline.js";
 import { replaceRemarks } from "../../engine/remark.js";
@@ -51,7 +52,7 @@ export function reportOf(
   const failed = outcomes.filter((outcome) => !outcome.passed);
   const hasPassed = model.chosen === undefined ? result.status === "holds" : failed.length === 0;
   const report = new Report(result, model, placesOf(model, uri));
-  const isCancelled = result.cut?.kind === "interrupted" && !result.cut.isBySpec;
+  const isCancelled = result.cut?.kind === "interrupted";
   const mismatches = failed.flatMap(({ span, text, message }): readonly Diagnostic[] =>
     span === undefined || isCancelled ? [] : [report.diagnostic(span, "error", `expected \`${text}\`, but ${message}`)],
   );
@@ -136,7 +137,7 @@ class Report {
     const expected = expectedToFail(this.model);
     const selection = { expectedToFail: expected, isSelectedByName: false };
     const { cut, language, status } = this.result;
-    const isStoppedOnPurpose = cut?.kind === "interrupted" || (language === "tla" && status === "fails");
+    const isStoppedOnPurpose = isRequested(cut) || (language === "tla" && status === "fails");
     return this.result.claims.flatMap((claim): readonly Diagnostic[] => {
       if (claim.status !== "fails" && (claim.status !== "undecided" || isStoppedOnPurpose)) return [];
       const { why, waits = [], reason, trace } = claim;

@@ -1,5 +1,6 @@
 import type { Progress } from "../../check/options.js";
 import type { Untraced } from "../../check/outcome/untraced.js";
+import { isRequested } from "../../engine/cut.js";
 import { listRemarks } from "../../engine/remark.js";
 import type { CheckResult, Counts, FaultResult } from "../../engine/result.js";
 import { checkWithin } from "../../node/check-within.js";
@@ -72,7 +73,7 @@ export async function runSearch(job: Job): Promise<number | undefined> {
   const last = printFailures(job, unlisted, listing?.lastTrace);
   if (hasLiveness && result.exact)
     out.note(codes.checkedTemporal, `Finished checking temporal properties at ${formatNow()}`);
-  const isStopRequested = !isInterrupted && (cut?.kind === "time" || cut?.kind === "interrupted");
+  const isStopRequested = !isInterrupted && (cut?.kind === "time" || isRequested(cut));
   const isConcluded = result.exact && (result.status !== "fails" || result.faults.some(isOfPostcondition));
   const isLost = hasEndedAtStart || (cut !== undefined && !isStopRequested);
   const faults = isConcluded || isLost ? result.faults.filter(isOfPostcondition) : conclude(job, counts, failures);
@@ -160,7 +161,7 @@ async function searchOnce(job: Job, seconds: number | undefined, listing?: Listi
 /** Prints the verdict of a search that no failure has ended, and returns the exit status. */
 function printVerdict({ out, view }: Job, result: CheckResult, hasFailed: boolean, isStopRequested: boolean): number {
   const { cut, counts, claims, constraints, exact } = result;
-  if (isStopRequested && cut?.kind === "interrupted" && !hasFailed && view.spec.postconditions.length > 0) {
+  if (isStopRequested && isRequested(cut) && !hasFailed && view.spec.postconditions.length > 0) {
     out.caution("The spec has stopped the search, and its postconditions are true. Other states were not checked.");
     out.note(codes.success, [SUCCESS, ...listCaveats(result)].join(" "));
     return 0;

@@ -1,5 +1,6 @@
 import type { Span } from "../../base/source.js";
 import { type Assumed, remarksOnAssumed } from "../assumed.js";
+import type { Cut } from "../cut.js";
 import { type FindingFacts, findingOn } from "../finding.js";
 import { noteOn } from "../note.js";
 import { type CodeOf, type HasRemarks, type Remark, type RemarkDetails, rowOf } from "../remark.js";
@@ -14,13 +15,20 @@ import { type Caveat, type CrashCaveatCode, remarksOnCaveat } from "./caveat.js"
  */
 
 /** The result of a check, as any release has stored it. */
-export interface StoredCheck extends Omit<CheckResult, "remarks">, Partial<HasRemarks> {
+export interface StoredCheck extends Omit<CheckResult, "remarks" | "cut">, Partial<HasRemarks> {
+  readonly cut: Cut | OldExit | undefined;
   readonly findings?: readonly OldFinding[] | undefined;
   readonly notes?: readonly OldNote[] | undefined;
   readonly assumes?: Assumed | undefined;
   readonly crashCaveats?: readonly (OldCaveat & { readonly kind: CrashCaveatCode })[] | undefined;
   readonly callCaveat?: OldCaveat | undefined;
   readonly ownRemarks?: readonly Remark[] | undefined;
+}
+
+interface OldExit {
+  readonly kind: "interrupted";
+  readonly isBySpec: true;
+  readonly isAccepted?: boolean | undefined;
 }
 
 interface OldKind {
@@ -60,7 +68,11 @@ export function migrateResult(stored: StoredCheck): CheckResult {
     ...ownRemarks.map(withDetails),
     ...remarksOnAssumed(assumes),
   ];
-  return { ...result, remarks };
+  return { ...result, cut: migrateCut(result.cut), remarks };
+}
+
+function migrateCut(cut: StoredCheck["cut"]): Cut | undefined {
+  return cut && "isBySpec" in cut ? { kind: "exit", ...(cut.isAccepted && { isAccepted: true }) } : cut;
 }
 
 function migrateFinding(old: OldFinding, claims: readonly ClaimResult[]): Remark {

@@ -55,7 +55,9 @@ export function describeCut(cut: Cut): string {
     case "cluster":
       return `cut off because ${cut.reason}`;
     case "interrupted":
-      return cut.isBySpec ? "stopped by the spec" : "interrupted";
+      return "interrupted";
+    case "exit":
+      return "stopped by the spec";
   }
 }
 

@@ -1,3 +1,4 @@
+import { isRequested } from "../../engine/cut.js";
 import type { CheckResult } from "../../engine/result.js";
 import { formatCutReason, formatDuration } from "../phrases.js";
 import type { Style } from "../style.js";
@@ -5,9 +6,7 @@ import type { Style } from "../style.js";
 /** Returns the verdict of a hunt without a find. It has no count, which would suggest that something is covered. */
 export function formatEmptyHuntLines({ cut, seconds }: CheckResult, style: Style): string[] {
   const interrupted = `interrupted after ${formatDuration(seconds)}`;
-  const end = cut
-    ? `was ${cut.kind === "interrupted" ? interrupted : formatCutReason(cut)}`
-    : "has nothing left to try";
+  const end = cut ? `was ${isRequested(cut) ? interrupted : formatCutReason(cut)}` : "has nothing left to try";
   return [
     `${style.caution(style.strong("Incomplete"))}: the hunt found no violation, and ${end}.`,
     "That means nothing: a hunt skips states, and checks no liveness.",

@@ -63,10 +63,15 @@ export interface CheckDocument extends Omit<CheckVerdicts, "claims" | "faults" |
 
 /** What `everystep simulate --format json` writes. */
 interface SimulationDocument
-  extends Omit<SimulationResult, "claims" | "faults" | "shortened" | "sample" | "earlierSamples" | "remarks">,
+  extends Omit<
+      SimulationResult,
+      "claims" | "faults" | "shortened" | "sample" | "earlierSamples" | "remarks" | "checked" | "unchecked"
+    >,
     Pick<CheckDocument, "version" | "claims" | "faults" | "remarks"> {
   readonly format: "everystep-simulate";
   readonly shortened?: Pick<CheckDocument, "claims" | "faults"> | undefined;
+  readonly checked: readonly Pick<ClaimJson, "kind" | "name" | "linearizable">[];
+  readonly unchecked: SimulationDocument["checked"];
   readonly sample: TraceJson | undefined;
 }
 
@@ -74,7 +79,8 @@ interface At {
   readonly at: SpanJson | undefined;
 }
 
-export interface ClaimJson extends Omit<ClaimResult, "span" | "trace" | "choices" | "isUnrefutedInside">, At {
+export interface ClaimJson extends Omit<ClaimResult, "kind" | "span" | "trace" | "choices" | "isUnrefutedInside">, At {
+  readonly kind: ClaimResult["kind"] | "linearizable";
   readonly trace: TraceJson | undefined;
   readonly choices: ChoicesJson | undefined;
 }
@@ -173,6 +179,8 @@ export function formatSimulationJson(
     ...toClaimsAndFaults(result, source),
     shortened: result.shortened && toClaimsAndFaults({ ...result, ...result.shortened }, source),
     remarks: toRemarksJson(remarksOf(result, warnings), source),
+    checked: result.checked.map(withKeyword),
+    unchecked: result.unchecked.map(withKeyword),
     sample: result.sample && toTraceJson(result.sample),
   };
   return `${JSON.stringify(document, undefined, 2)}\n`;
@@ -182,13 +190,18 @@ function positionOf(span: Span | undefined, source: Source | undefined): SpanJso
   return span && source && toSpanJson(span, source);
 }
 
+/** A search takes a `linearizable` claim for an invariant of its monitor. */
+function withKeyword<C extends Pick<ClaimResult, "kind" | "linearizable">>(claim: C) {
+  return { ...claim, kind: claim.linearizable ? ("linearizable" as const) : claim.kind };
+}
+
 function toClaimsAndFaults(
   result: Pick<CheckResult, "claims" | "faults">,
   source: Source | undefined,
 ): Pick<CheckDocument, "claims" | "faults"> {
   return {
     claims: result.claims.map(({ span, trace, choices, isUnrefutedInside, ...claim }) => ({
-      ...claim,
+      ...withKeyword(claim),
       at: positionOf(span, source),
       trace: trace && toTraceJson(trace),
       choices: trace && choices && toChoicesJson(choices, trace),

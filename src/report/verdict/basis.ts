@@ -1,4 +1,5 @@
 import { hasFinder } from "../../check/outcome/trace.js";
+import { isRequested } from "../../engine/cut.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { fillLines } from "../fill-lines.js";
 import { formatCutReason, formatDuration, groupDigits, pluralize } from "../phrases.js";
@@ -48,7 +49,7 @@ export function formatWalkLines({ walks, status, cut, claims }: CheckResult): st
   const isChecked = ({ kind, name }: ClaimResult) => walks.checked?.includes(name) ?? kind.endsWith("invariant");
   const unchecked = open.filter((claim) => !isChecked(claim)).map(({ name }) => name);
   const found = open.some(isChecked) ? "violation" : "deadlock or error";
-  const when = cut.kind === "interrupted" ? "" : "Then ";
+  const when = isRequested(cut) ? "" : "Then ";
   return [[`${when}${runs} found no ${found}.`, ...formatUnchecked(unchecked, false)].join(" ")];
 }
 

@@ -46,7 +46,7 @@ export interface HeadlineOptions {
 /** True if the clock or the user has ended the first search in its course. */
 export function hasCountsInHeadline(result: CheckResult): boolean {
   const { status, cut, exact, isCutAmongInitial, bounded, renumbering, claims } = result;
-  const isStopped = cut?.kind === "time" || (cut?.kind === "interrupted" && !cut.isBySpec);
+  const isStopped = cut?.kind === "time" || cut?.kind === "interrupted";
   const hasOtherCounts = exact || isCutAmongInitial || bounded?.isAlone || renumbering || claims.some(isWalk);
   return status === "incomplete" && isStopped && !hasOtherCounts;
 }
@@ -59,7 +59,7 @@ function formatCutWithCounts({ cut, counts, seconds }: CheckResult): string {
 const ACCEPTED = "the spec has accepted the log and stopped the search, and its postconditions are true";
 
 export function isAccepted({ cut }: CheckResult): boolean {
-  return cut?.kind === "interrupted" && cut.isAccepted === true;
+  return cut?.kind === "exit" && cut.isAccepted === true;
 }
 
 /** True for a TLA+ model that names no behaviour. Any other result without a state is incomplete. */

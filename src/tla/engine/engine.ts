@@ -161,7 +161,7 @@ function conclude(
   const { postconditions, possible, view } = machine.spec;
   // `everystep tlc` has the report and the rules of TLC.
   const mayHaveLog = search !== undefined && dataFiles !== undefined && !machine.options.staysInConstraints;
-  const hasExited = mayHaveLog && cut?.kind === "interrupted" && cut.isBySpec === true;
+  const hasExited = mayHaveLog && cut?.kind === "exit";
   const isAtEnd = hasExited && postconditions.length > 0 && possible.length === 0;
   const isDecided = (result.exact || isAtEnd) && result.status !== "fails";
   const ofPossible = possibleMember(machine, isDecided);

@@ -11,7 +11,7 @@ import { listAdvice } from "../../../src/report/advice/after-check.js";
 import { listHeadlineSentences } from "../../../src/report/remarks/placement.js";
 import { root } from "../../support/command.js";
 import { projectFiles } from "../../support/files.js";
-import { result as holding } from "../../support/results.js";
+import { claim, result as holding } from "../../support/results.js";
 import { modelOf } from "../../support/spec.js";
 
 const span = { start: 1, end: 2 };
@@ -48,6 +48,18 @@ it.each([
 ])("a stored finding gets its own code: %s", (code, old) => {
   const { remarks } = migrated({ findings: [{ ...old, span, message: "words" }] });
   expect(remarks).toMatchObject([{ code, level: "doubt", message: "words", span }]);
+});
+
+it("a stored exit of the spec is no interrupt", () => {
+  const cut = { kind: "interrupted", isBySpec: true, isAccepted: true } as const;
+  expect(migrated({ cut }).cut).toEqual({ kind: "exit", isAccepted: true });
+  expect(migrated({ cut: { kind: "interrupted" } }).cut).toEqual({ kind: "interrupted" });
+});
+
+it("JSON names a `linearizable` claim by its keyword", () => {
+  const claims = [claim("Reg", "holds", { linearizable: { maxPending: 1 } }), claim("Low", "holds")];
+  const document = JSON.parse(formatReport(holding({ claims }), { format: "json" }));
+  expect(document.claims).toMatchObject([{ kind: "linearizable" }, { kind: "invariant" }]);
 });
 
 it("a stored note gets its own code and its claim", () => {

@@ -167,5 +167,5 @@ test.each<[string, RegExp, Case]>([
 ])("a spec that stops the search, with %s", async (_, headline, given) => {
   const result = await run({ ...given, text: GOOD, config: `${given.config} CONSTRAINT Stop` }, { seconds: 600 });
   expect(formatHeadline(result, plain)).toMatch(headline);
-  expect(result.cut).toMatchObject({ kind: "interrupted", isBySpec: true });
+  expect(result.cut).toMatchObject({ kind: "exit" });
 });
