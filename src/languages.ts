@@ -30,8 +30,8 @@ export function languageOf(model: Outline): Language {
 
 /** Returns the way to make the engine that replays and explains. With `reference`, it uses no compiled code. */
 export function engineFactoryOf(model: Outline, chosen?: "reference" | "generated"): EngineFactory<unknown> {
-  const { engine, replayEngine = engine } = languageOf(model);
-  return chosen === "reference" ? engine : replayEngine;
+  const { engine, compiling } = languageOf(model);
+  return chosen === "reference" ? engine : (compiling?.replayEngine ?? engine);
 }
 
 export function isStepsModel(model: Outline): model is Model {

@@ -90,7 +90,7 @@ async function searchIfSmall(agenda: Agenda, { signal, facts, found }: Turn): Pr
   const { model, options, clock } = agenda;
   if (signal.aborted || facts.hasFailure || options.isFurtherWorker) return undefined;
   const claims = simulatedClaims(model, selectClaims(model, options.claims)).map((at) => claimOf(at, model).name);
-  const apart = languageOf(model).apart?.(model) ?? model;
+  const apart = languageOf(model).evaluating?.apart(model) ?? model;
   const beside = { options, clock, isInPause: true };
   const result = await searchBeside(checkClaims, apart, beside, { ...SMALL, claims, isVariant: true });
   const violated = result.claims.filter(({ status, trace }) => status === "fails" && trace !== undefined);

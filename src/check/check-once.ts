@@ -51,7 +51,7 @@ function settle(model: Outline, wanted: InternalOptions): { model: Outline; opti
     return { model, options };
   }
   const options = withSwitches(wanted);
-  const bounded = options.engine === "reference" ? undefined : languageOf(model).withTimeBound?.(model);
+  const bounded = options.engine === "reference" ? undefined : languageOf(model).evaluating?.withTimeBound(model);
   return { model: bounded ?? model, options };
 }
 

@@ -4,5 +4,5 @@ import { languageOf } from "../languages.js";
 /** True if a step may use registers, counters or random values, or write a file. Mere output is muted. */
 export function hasEffects(model: Outline): boolean {
   const language = languageOf(model);
-  return language.maySearchAgain?.(model) === false && language.engine(model, []).system.hasEffects === true;
+  return language.evaluating?.maySearchAgain(model) === false && language.engine(model, []).system.hasEffects === true;
 }

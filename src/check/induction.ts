@@ -163,7 +163,7 @@ function compileIfSupported<S>(
   // Within `MAX_CHOICES` each, more workers would get further, and the verdict could depend on their number.
   const helpers = induct && threads && workers > 1 ? { threads, count: workers - 1 } : undefined;
   try {
-    const code = present(languageOf(model).compileInduction?.(model, interpreted.choices));
+    const code = present(languageOf(model).compiling?.compileInduction(model, interpreted.choices));
     return new CompiledInduction(interpreted, code, helpers);
   } catch (error) {
     if (asUnsupported(error) === undefined) throw error;

@@ -39,7 +39,7 @@ export function prepare<S>(make: EngineFactory<S>, model: Outline, options: Inte
   const clock = startClock(options);
   const selected = selectClaims(model, options.claims);
   refuseInductionWithMemory(model, selected, options.induct !== undefined);
-  if (options.induct !== undefined && languageOf(model).compileInduction === undefined)
+  if (options.induct !== undefined && languageOf(model).compiling === undefined)
     throw new RangeError("inductive steps are checked only for .steps specs, whose variables have types");
   const claims = searchedClaims(model, selected);
   const engine = make(model, claims);

@@ -53,7 +53,7 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
   const interrupt = new Interrupt();
   const resources = { workers: affordableWorkers(command.workers), threads: new NodeThreads() };
   const isUnspecified = command.seed === undefined && command.mix === undefined;
-  const calm = command.calm ?? (isUnspecified && languageOf(model).hasChannels?.(model));
+  const calm = command.calm ?? (isUnspecified && languageOf(model).bounding?.hasChannels(model));
   const options = { seed, mix, calm, runs, steps, engine, claims, seconds, signal: interrupt.signal, ...resources };
   if (untraced === undefined) send({ kind: "begun", seconds, isResumed: false });
   const clock = startClock({ seconds });

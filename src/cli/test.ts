@@ -394,7 +394,8 @@ async function runSearch(
   const unreduced = more && (await checkWithRetry(model, { ...options, ...more }, command));
   const last = isCutByMachine(result.cut) ? result : (unreduced ?? result);
   // The search without the view may find a violation, also if the model accepts that view.
-  const isViewOpen = languageOf(model).inexactView?.(model) !== undefined && hasRemark(result, "variant unfinished");
+  const isViewOpen =
+    languageOf(model).evaluating?.inexactView(model) !== undefined && hasRemark(result, "variant unfinished");
   const end = reasonForEnd(last.cut, signal) ?? (isViewOpen ? "not decided: a further search was cut off" : undefined);
   const compared = chosen ? (config ? compareConfig : compareModel)(result, chosen, unreduced) : { failures: [] };
   const failures = end === undefined ? compared.failures : [end, ...describeUnfinishedTest(result, model, chosen)];
@@ -412,7 +413,8 @@ async function runSearch(
   const isWithinBounds = result.bounded?.isAlone && result.status === "incomplete" && failures.length === 0;
   const boundLines = [...ofMemory, ...(isWithinBounds ? ["Only the runs within its bounds were checked."] : [])];
   const counts = shownCountsOf(result);
-  const isOpen = (name: string): boolean => name !== "deadlock" || languageOf(model).mayDeadlock?.(model) !== false;
+  const isOpen = (name: string): boolean =>
+    name !== "deadlock" || languageOf(model).advising?.mayDeadlock(model) !== false;
   const undecided = "undecided" in compared ? compared.undecided.filter(isOpen) : undefined;
   const searched = {
     ...compared,

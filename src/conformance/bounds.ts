@@ -26,7 +26,7 @@ export function graphOf(
   const bounds = model.chosen?.bounds;
   if (use === "ignored" || bounds === undefined || isByEvents(bounds)) return new Graph(engine, calls, options);
   const language = languageOf(model);
-  const rung = present(language.rungs?.(model)).within(bounds, { base: model, watched: [], probed: [] });
+  const rung = present(language.bounding?.rungs(model)).within(bounds, { base: model, watched: [], probed: [] });
   // A rung has the variables of its model, so it can read the same states.
   const { system } = language.engine(rung.model, []);
   const includes = (state: unknown): boolean => isInConstraints(state, system);
@@ -35,7 +35,7 @@ export function graphOf(
     return new Graph(engine, calls, {
       ...options,
       ...whole,
-      endsAtGrowth: Boolean(language.unbounded?.(model).length),
+      endsAtGrowth: Boolean(language.unbounded(model).length),
     });
   } catch (error) {
     if (!(error instanceof CallError)) throw error;

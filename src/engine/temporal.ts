@@ -47,7 +47,7 @@ export interface TemporalSemantics<S> {
   holdsIn(claim: number, state: S): Truth;
   /** Returns the predicate of an `always possible`. Missing if the language has no such claims. */
   atomOf?(claim: number): Atom;
-  /** Missing if `Language.compileInduction` is. */
+  /** Missing if `Language.compiling` is. */
   induction?(claim: number, options: InductionOptions<S>): Induction<S>;
   /** Returns the variables that the first false conjunct of an invariant reads. Missing if `induction` is. */
   slotsOfViolation?(claim: number, state: S): readonly number[] | undefined;

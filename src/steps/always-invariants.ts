@@ -12,7 +12,7 @@ interface Implied {
   readonly isWhole: boolean;
 }
 
-/** See `Language.alwaysInvariants`. */
+/** See `Rewriting.alwaysInvariants`. */
 export function alwaysInvariants(model: Model, selected: readonly number[]): AlwaysInvariants {
   const finder = new InvariantFinder([...model.definitions]);
   const found = model.claims.map(({ kind, predicate }, at) =>

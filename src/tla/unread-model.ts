@@ -10,7 +10,17 @@ export function unreadModel(spec: Spec, dataError: CallError): Outline {
   const claimsOf = (kind: ClaimOutline["kind"], named: readonly Named[]): ClaimOutline[] =>
     named.map(({ name, doc, span }) => ({ kind, name, doc, span, predicate: undefined }));
   return {
-    language: { name: "tla", doubts: [], engine: refuse, compile: refuse },
+    language: {
+      name: "tla",
+      engine: refuse,
+      compile: refuse,
+      reduce: () => undefined,
+      doubts: [],
+      instance: () => ({ given: {} }),
+      unbounded: () => [],
+      comparisons: () => [],
+      stepTerms: refuse,
+    },
     dataError,
     name: spec.name,
     source: spec.source,

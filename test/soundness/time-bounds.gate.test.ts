@@ -23,7 +23,7 @@ function modelWith(bound: string, config = "INVARIANT Inv CONSTRAINT Bound") {
 
 function untimed(bound: string) {
   const model = modelWith(bound);
-  return languageOf(model).withTimeBound?.(model);
+  return languageOf(model).evaluating?.withTimeBound(model);
 }
 
 /** Moves the clock a day on as soon as the search has taken some steps. */

@@ -54,7 +54,7 @@ export function endAtFailure({ model, options }: Agenda): Task | undefined {
 /** A test continues after violations. It ends once traces have settled whether the model passes. */
 export function endAtAnswer({ model, options }: Agenda, attempts: Attempts): Task | undefined {
   const { tested } = options;
-  if (tested === undefined || languageOf(model).maySearchAgain?.(model) === false) return undefined;
+  if (tested === undefined || languageOf(model).evaluating?.maySearchAgain(model) === false) return undefined;
   const needsGraph = (expected: Expectation): boolean =>
     expected.kind === "fails" && model.claims.some((claim) => claim.name === expected.claim && isTemporal(claim));
   const withoutGraph = { ...tested, expectations: tested.expectations.filter((each) => !needsGraph(each)) };
@@ -62,7 +62,7 @@ export function endAtAnswer({ model, options }: Agenda, attempts: Attempts): Tas
   let walkers: Walkers | undefined;
   /** A test accepts a long random run in place of a proof. That gets more work as the search grows. */
   const isEndless = async ({ facts, first }: Turn): Promise<boolean> => {
-    if (facts.isEndless || !languageOf(model).unbounded?.(model).length) return facts.isEndless;
+    if (facts.isEndless || !languageOf(model).unbounded(model).length) return facts.isEndless;
     const isFirst = walkers === undefined;
     walkers ??= prepareWalkers(model, { ...options, claims: [] });
     const work = WORK_PER_STATE * Math.max(first.counts.states, FIRST_LOOK.states);

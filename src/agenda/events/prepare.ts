@@ -28,7 +28,7 @@ export function prepareEvents(given: Outline, options: InternalOptions, decided:
   // No inductive step is checked, so these claims are plain invariants.
   const ofPlain = language.engine({ ...model, claims: model.claims.map(asPlainInvariant) }, selected);
   const reduction = reductionOf(language.engine, ofPlain, selected, { symmetry: options.symmetry });
-  const split = language.splitSteps?.(ofPlain.model, reduction.engine.model, selected);
+  const split = language.bounding?.splitSteps(ofPlain.model, reduction.engine.model, selected);
   if (split === undefined) return "it needs channels, and no `memory`";
   const { isReduced, symmetryNote } = reduction;
   try {

@@ -17,7 +17,7 @@ const NEWS_GROWTH = 3;
 /** Searches by events beside the first search. */
 export function searchByEvents(agenda: Agenda): Task | undefined {
   const { model, options } = agenda;
-  if (!options.maySeekBugs || isLimited(options) || !languageOf(model).hasChannels?.(model)) return undefined;
+  if (!options.maySeekBugs || isLimited(options) || !languageOf(model).bounding?.hasChannels(model)) return undefined;
   if (isLeftOut("events")) return undefined;
   let search: EventSearch | undefined;
 

@@ -31,7 +31,7 @@ export function withDoubtsWithin(
 ): Promise<CheckResult> {
   const addBounds = (base: Outline): Outline => {
     const hasBounds = base.constraints.some(({ name }) => written.limits.includes(name));
-    const rungs = hasBounds ? undefined : languageOf(base).rungs?.(base);
+    const rungs = hasBounds ? undefined : languageOf(base).bounding?.rungs(base);
     return rungs?.within(given, { base, watched: [], probed: [] }).model ?? base;
   };
   // A copy of the spec that is compiled from its text lacks the bounds.
@@ -62,7 +62,7 @@ export function asCutByBounds(remarks: readonly Remark[], model: Outline): Remar
   const idle = listRemarks("finding", { remarks }).filter(isIdlePart);
   const isTested = (claim: string): boolean => {
     const spans = idle.flatMap((each) => (emptiedClaimOf(each) === claim ? each.span : []));
-    return present(languageOf(model).rungs)(model).isTestedDespite(claim, spans);
+    return present(languageOf(model).bounding).rungs(model).isTestedDespite(claim, spans);
   };
   return remarks.flatMap((remark): Remark | [] => {
     if (!isInGroup("finding", remark)) return remark;

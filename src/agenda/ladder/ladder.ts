@@ -131,7 +131,7 @@ export class Ladder {
 
   #prepare(isBeside: boolean): Ground | undefined {
     const { model, options, clock } = this;
-    const rungs = languageOf(model).rungs?.(model);
+    const rungs = languageOf(model).bounding?.rungs(model);
     if (rungs === undefined || Object.keys(rungs.lowest).length === 0) return undefined;
     const isStopped = (): boolean => this.#isClosed || options.signal?.aborted === true;
     const signal = Object.defineProperties({} as NonNullable<InternalOptions["signal"]>, {

@@ -45,7 +45,7 @@ export class RaritySearch {
     // A resumed check has other seeds.
     this.#seed = mix(options.seed ?? 0, options.from?.head.search.counts.states ?? 0);
     this.#claims = options.claims;
-    this.#code = languageOf(given).lowering ? "interned" : "compiled";
+    this.#code = languageOf(given).evaluating ? "interned" : "compiled";
   }
 
   /** Does a slice of work. If memory or the stack runs out, the search is over. */

@@ -72,7 +72,7 @@ export class RarityTask implements Task {
 /** The bounds of a monitor end runs early, so other claims get a search without it. */
 function listModels(model: Outline, names: readonly string[] | undefined): readonly Outline[] {
   if (hasEffects(model)) return [];
-  const apart = languageOf(model).apart?.(model) ?? model;
+  const apart = languageOf(model).evaluating?.apart(model) ?? model;
   const claims = selectClaims(model, names).map((claim) => model.claims[claim]?.linearizable !== undefined);
   return claims.includes(true) && claims.includes(false) ? [apart, withoutLinearizable(apart)] : [apart];
 }

@@ -57,7 +57,7 @@ export class Trial {
 }
 
 export function listRows(model: Outline, claims: readonly string[] | undefined): readonly VariantRow[] {
-  return languageOf(model).variants?.(model, selectClaims(model, claims)) ?? [];
+  return languageOf(model).bounding?.variants(model, selectClaims(model, claims)) ?? [];
 }
 
 /** @param name that of a row. Without it, the first. */

@@ -59,10 +59,11 @@ export class RandomRuns implements Task {
     this.#agenda = agenda;
     this.#claims = options.claims;
     // A walk could use up the one output of a constant, or break a claim in states that a view hides from the search.
-    this.#isOver = !options.maySeekBugs || (!options.hunt && languageOf(model).maySearchAgain?.(model) === false);
+    this.#isOver =
+      !options.maySeekBugs || (!options.hunt && languageOf(model).evaluating?.maySearchAgain(model) === false);
     // A hunt reports no growth, so it skips the survey.
     if (options.hunt) this.#mixed.batches = 1;
-    if (languageOf(model).hasChannels?.(model))
+    if (languageOf(model).bounding?.hasChannels(model))
       this.calmRuns = { run: (turn) => this.#takeBatches(turn, this.#calm), release: () => this.release() };
   }
 
@@ -195,7 +196,7 @@ export class RandomRuns implements Task {
   async #withGrowthSurveyed(result: CheckResult): Promise<CheckResult> {
     const { model, options } = this.#agenda;
     // A wide search is too shallow to show a log that grows.
-    const isWide = result.counts.states >= MIN_WIDE_STATES && languageOf(model).unbounded?.(model).length;
+    const isWide = result.counts.states >= MIN_WIDE_STATES && languageOf(model).unbounded(model).length;
     if (!isWide && !hasRemark(result, "variable grows")) return result;
     if (result.status === "fails" || result.cut?.kind === "memory") return result;
     options.onProvisional?.(result);

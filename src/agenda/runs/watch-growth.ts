@@ -33,13 +33,13 @@ export function watchGrowth({ model, options }: Agenda, runs: RandomRuns): Task 
   const { maxStates = Infinity, onInterim } = options;
   const language = languageOf(model);
   // A constraint or a limit is usually there to end the growth.
-  const mayGrow = model.constraints.length === 0 && !isLimited(options) && language.unbounded?.(model).length;
+  const mayGrow = model.constraints.length === 0 && !isLimited(options) && language.unbounded(model).length;
 
   const run = async (turn: Turn): Promise<undefined> => {
     const { facts } = turn;
     let [lookedAt, reportedAt, looks] = [0, 0, 0];
     let walkers: Walkers | undefined;
-    let isOpen = Boolean(mayGrow) && language.maySearchAgain?.(model) !== false;
+    let isOpen = Boolean(mayGrow) && language.evaluating?.maySearchAgain(model) !== false;
     const needsRun = (): boolean => isOpen && turn.work >= SHORT && !facts.isEndless;
     const isLookDue = (): boolean => turn.reach >= GROWTH.look * lookedAt || (looks === 0 && needsRun());
     const nextReport = (): number => Math.max(facts.longAt, GROWTH.report * reportedAt);

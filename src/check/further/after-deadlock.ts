@@ -23,7 +23,7 @@ export async function decideAfterDeadlock(
   const language = languageOf(model);
   const budget = PAST_DEADLOCK.states[language.name];
   const isWorthSearching = isStoppedAtDeadlock(first) && first.counts.states < budget && options.induct === undefined;
-  if (!isWorthSearching || options.endsAtDeadlock || language.maySearchAgain?.(model) === false) return first;
+  if (!isWorthSearching || options.endsAtDeadlock || language.evaluating?.maySearchAgain(model) === false) return first;
 
   if (!options.hasOtherVersion) options.onProvisional?.(first);
   await options.reclaimMemory?.();

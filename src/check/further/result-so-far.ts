@@ -32,7 +32,7 @@ export function resultSoFar<S>(
 
 /** A replay would repeat effects. The symmetry of TLA+ is only declared, and is tested when the search ends. */
 function isReplayable<S>({ model, plan, search }: Pick<SearchedCheck<S>, "model" | "plan" | "search">): boolean {
-  const { name, maySearchAgain } = languageOf(model);
-  if (maySearchAgain?.(model) === false || search.counters.hasWrongMemo) return false;
+  const { name, evaluating } = languageOf(model);
+  if (evaluating?.maySearchAgain(model) === false || search.counters.hasWrongMemo) return false;
   return plan.reduction.retryAfter(search) === undefined && !(name === "tla" && plan.reduction.isReduced);
 }

@@ -30,12 +30,12 @@ export async function searchWithoutView(
 ): Promise<{ readonly result: CheckResult; readonly model: Outline }> {
   const language = languageOf(model);
   const isShort = first.exact && first.cut === undefined && first.counts.states < MAX_STATES;
-  const view = isShort ? language.inexactView?.(model) : undefined;
+  const view = isShort ? language.evaluating?.inexactView(model) : undefined;
   if (view === undefined || view.isWriting) return { result: first, model };
 
   if (!options.hasOtherVersion) options.onProvisional?.(withUnfinished(first, SEARCH, listUnrefuted(first)));
   await options.reclaimMemory?.();
-  const unviewed = present(language.apart?.(model));
+  const unviewed = present(language.evaluating?.apart(model));
   const beside = { options, clock, size: first, activity: "searching without the view" };
   const checkWhileSmall: Check = (each, own) =>
     checkClaims(each, own, async (paused) => endIfStatesGrow(paused, first));

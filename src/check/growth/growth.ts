@@ -62,7 +62,7 @@ export function growingVariables<S>(engine: Engine<S>, search: SearchResult<S>, 
 
 export function growthInSearch<S>(engine: Engine<S>, search: SearchResult<S>): Remark[] {
   const { depth } = search.counters;
-  if (!languageOf(engine.model).unbounded?.(engine.model).length || depth <= MIN_RECORDS.elements) return [];
+  if (!languageOf(engine.model).unbounded(engine.model).length || depth <= MIN_RECORDS.elements) return [];
   const sample = search.sample(true).map((make) => () => engine.values(make()));
   const { parts, isComplete } = measureSample(engine, sample);
   return parts.flatMap(({ part, sizes }) => {

@@ -50,10 +50,7 @@ const NOTHING: Summary = {
 const known = new WeakMap<Outline, Limits>();
 
 export function limitsOf(model: Outline): Limits {
-  return cached(known, model, () => {
-    const terms = languageOf(model).stepTerms?.(model);
-    return terms ? collectLimits(terms, model) : { limits: [], numbers: [], stores: [] };
-  });
+  return cached(known, model, () => collectLimits(languageOf(model).stepTerms(model), model));
 }
 
 /**

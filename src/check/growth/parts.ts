@@ -35,7 +35,8 @@ type Place = Pick<VariablePart, "path" | "place">;
 /** Returns the parts of the variables that have no declared bound. */
 export function listParts<S>(engine: Engine<S>, initial: readonly Datum[]): readonly VariablePart[] {
   const { model, variables } = engine;
-  return (languageOf(model).unbounded?.(model) ?? []).flatMap(({ name, span }) => {
+  const unbounded = languageOf(model).unbounded(model);
+  return unbounded.flatMap(({ name, span }) => {
     const slot = variables.findIndex((each) => each.name === name);
     const keyName = variables[slot]?.keyName ?? "";
     const withKey = ({ path, place }: Place, valueType: Type | undefined): Place => {
@@ -116,9 +117,10 @@ function startOf(model: Outline): Start {
   return cached(starts, model, () => {
     const language = languageOf(model);
     const engine = language.engine(model, []);
-    const first = language.maySearchAgain?.(model) === false ? undefined : stepTo(engine.system, undefined, 0);
+    const first =
+      language.evaluating?.maySearchAgain(model) === false ? undefined : stepTo(engine.system, undefined, 0);
     const state = first && "state" in first ? first.state : undefined;
-    return { engine, state, comparisons: language.comparisons?.(model) ?? [], numbers: new Map() };
+    return { engine, state, comparisons: language.comparisons(model), numbers: new Map() };
   });
 }
 

@@ -68,7 +68,7 @@ export function* surveyRuns<S>(
   const endWithin = Math.max(...rounds.map(({ simulation }) => simulation.longest[0]?.draws ?? 0)) - 1;
   const haveAllEnded = endings.done + endings.constraint === runs;
   const finite = haveAllEnded && endWithin <= (MAX_SPREAD * steps) / runs ? { endWithin, mayRepeat: false } : undefined;
-  if (!languageOf(engine.model).unbounded?.(engine.model).length) return finite;
+  if (!languageOf(engine.model).unbounded(engine.model).length) return finite;
   const interpreted = new InterpretedWalker(engine.system);
   const values = valuesOfWalker(engine, interpreted, walker, compiled);
   const risen: Remark[] = [];

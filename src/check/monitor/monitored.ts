@@ -20,7 +20,7 @@ export function monitor(
   kinds = UNAFFECTED,
 ): Monitored | undefined {
   const claims = selectClaims(model, names).filter((claim) => model.claims[claim]?.linearizable);
-  const added = claims.length === 0 ? undefined : languageOf(model).monitor?.(model, claims);
+  const added = claims.length === 0 ? undefined : languageOf(model).rewriting?.monitor(model, claims);
   if (added === undefined) return undefined;
   const isUnaffected = ({ kind, name }: ClaimOutline) => kinds.has(kind) && !added.seeStuttering.includes(name);
   return { ...added, model: keepClaims(added.model, isUnaffected) };

@@ -130,7 +130,7 @@ export function gapsOfSearch<S>(engine: Engine<S>, search: SearchResult<S>): rea
 }
 
 function inexactViewOf<S>(model: Outline, { counters }: SearchResult<S>): InexactView | undefined {
-  return counters.end === "exhausted" ? model.language?.inexactView?.(model) : undefined;
+  return counters.end === "exhausted" ? model.language?.evaluating?.inexactView(model) : undefined;
 }
 
 /** Returns the names of the constraints that exclude states. */

@@ -28,16 +28,16 @@ type Plan<Result = CheckResult> = Generator<InternalOptions, Result, CheckResult
 /** Requests a search with some other options. */
 type Check = (changes: InternalOptions) => Plan;
 
-/** Returns the results of `Language.partialOrders`, if the options request and allow them. */
+/** Returns the results of `Rewriting.partialOrders`, if the options request and allow them. */
 export function partialOrdersOf(model: Outline, options: InternalOptions): readonly Outline[] {
-  const { partialOrders } = languageOf(model);
+  const { rewriting } = languageOf(model);
   // These need the real depths, all branches of a state, or a single search.
   const isExcluded =
     options.why ||
     (options.maxDepth ?? options.induct ?? options.keeper ?? options.from ?? options.remote) !== undefined;
-  if (partialOrders === undefined || isExcluded) return [];
+  if (rewriting === undefined || isExcluded) return [];
   const { model: searched, used } = reduceModel(model, options);
-  return used ? partialOrders(searched, selectClaims(model, options.claims), options.symmetry !== false) : [];
+  return used ? rewriting.partialOrders(searched, selectClaims(model, options.claims), options.symmetry !== false) : [];
 }
 
 /** Plans the searches of a model. Without partial orders, that is a single one. */

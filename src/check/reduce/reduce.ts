@@ -15,7 +15,7 @@ import { RealTraces } from "./real-traces.js";
  */
 
 export interface ReduceOptions extends Pick<CheckOptions, "reduce" | "claims" | "induct" | "from"> {
-  /** A result of `Language.partialOrders`, to search in place of that of `Language.reduce`. */
+  /** A result of `Rewriting.partialOrders`, to search in place of that of `Language.reduce`. */
   readonly reduced?: Outline | undefined;
   /** See `Language.reduce`. */
   readonly hasOldResets?: boolean | undefined;
@@ -28,8 +28,10 @@ export function reduceModel(model: Outline, options: ReduceOptions): { model: Ou
   const selected = selectClaims(model, options.claims);
   if (options.induct !== undefined || selected.some((claim) => model.claims[claim]?.kind === "inductive invariant"))
     return unchanged("because an inductive step is checked");
-  const reduced = options.reduced ?? languageOf(model).reduce?.(model, selected, options.hasOldResets);
-  const orders = languageOf(model).hasChannels?.(model) ? ", and no step on a mailbox can run alone in this check" : "";
+  const reduced = options.reduced ?? languageOf(model).reduce(model, selected, options.hasOldResets);
+  const orders = languageOf(model).bounding?.hasChannels(model)
+    ? ", and no step on a mailbox can run alone in this check"
+    : "";
   if (reduced === undefined) return unchanged(`because no local can be reset${orders}`);
   const { original: _, ...used } = present(reduced.reduction);
   return { model: reduced, used };

@@ -9,7 +9,7 @@ import { selectClaims } from "../select-claims.js";
 /* Walks check `always p` as an invariant, and report it as the property that it is. */
 
 export function withAlwaysInvariants(model: Outline, selected: readonly number[]): AlwaysInvariants {
-  return languageOf(model).alwaysInvariants?.(model, selected) ?? { model, partial: [] };
+  return languageOf(model).rewriting?.alwaysInvariants(model, selected) ?? { model, partial: [] };
 }
 
 /** Returns a note on each property that a simulation would check if it were named. */

@@ -8,7 +8,7 @@ import { languageOf } from "../../languages.js";
 /** See `RunVerdict.bounds`. The trace is that of the whole run. */
 export function listLeastBounds(model: Outline, trace: Trace): readonly Bounds[] | undefined {
   const language = languageOf(model);
-  const rungs = language.rungs?.(model);
+  const rungs = language.bounding?.rungs(model);
   if (rungs === undefined || listAxes(rungs.lowest).length === 0) return undefined;
   const engine = language.engine(model, []);
   const states = trace.states.map(({ values }) => engine.stateOf(values));
@@ -33,7 +33,7 @@ export function listLeastBounds(model: Outline, trace: Trace): readonly Bounds[]
     const least = findLeast((n) => isWithin(withBound(ofNumbers, axis, n)));
     bounds = withBound(bounds, axis, least);
   }
-  const hasEvents = language.splitSteps?.(model, model, []) !== undefined;
+  const hasEvents = language.bounding?.splitSteps(model, model, []) !== undefined;
   return [withLeastNumbers(bounds), ...(hasEvents ? [boundsByEvents(trace)] : [])];
 }
 

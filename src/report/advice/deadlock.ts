@@ -160,7 +160,7 @@ function describeRisk({ allowsAll, stoppable = [] }: Ending): string {
 
 function findEnding(trace: Trace, waits: readonly Wait[], model: Outline): Ending {
   // The states of a run that an earlier release has saved may not be those of the model.
-  return unlessThrown([RangeError], () => languageOf(model).ending?.(model, trace, waits)) ?? { stuck: waits };
+  return unlessThrown([RangeError], () => languageOf(model).advising?.ending(model, trace, waits)) ?? { stuck: waits };
 }
 
 export function adviseOnTlaDeadlock(

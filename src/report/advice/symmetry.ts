@@ -18,7 +18,7 @@ export function findSymmetricTypes(model: Outline, claims: readonly string[]): r
     const symmetry = engine.symmetry(selected);
     return symmetry ? whyUnreduced(engine, selected, {}, symmetry) : "because it has one value";
   };
-  return language.symmetricTypes?.(model, { claims, whyUnreduced: explain }) ?? [];
+  return language.advising?.symmetricTypes(model, { claims, whyUnreduced: explain }) ?? [];
 }
 
 export function describeProposals(proposals: readonly SymmetryProposal[]): string {

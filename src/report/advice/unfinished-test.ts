@@ -14,7 +14,8 @@ import { listFaults } from "../runtime-errors.js";
 export function describeUnfinishedTest(result: CheckResult, model: Outline, tested: ChosenModel | undefined): string[] {
   const { claims, faults } = result;
   const found = [...claims.filter(isFound).map(formatTarget), ...listFaults(faults)];
-  const isSought = (kind: string): boolean => kind !== "deadlock" || languageOf(model).mayDeadlock?.(model) !== false;
+  const isSought = (kind: string): boolean =>
+    kind !== "deadlock" || languageOf(model).advising?.mayDeadlock(model) !== false;
   const open = claims.filter(({ kind, status }) => status === "undecided" && isSought(kind)).map(formatTarget);
   const counts = tested?.expectations.some((each) => "count" in each) ? ["the counts"] : [];
   const sought = [...new Set([...open, ...counts])];
@@ -37,7 +38,7 @@ function describeBound(result: CheckResult, model: Outline): string {
     best?.bounds[name] === undefined ? [] : `${name} ${best.bounds[name]}`,
   );
   if (measured.length > 0) return `the line \`bounded ${measured.join(", ")}\`. Runs beyond it stay unchecked`;
-  const lowest = languageOf(model).rungs?.(model).lowest ?? {};
+  const lowest = languageOf(model).bounding?.rungs(model).lowest ?? {};
   const names = DIMENSIONS.filter((name) => lowest[name] !== undefined).map((name) => `${name} N`);
   return names.length === 0 ? "a constraint" : `a line \`bounded ${names.join(", ")}\`, with a number for each N`;
 }

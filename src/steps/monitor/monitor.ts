@@ -17,7 +17,7 @@ import { findEarlyReads, findMissingArms } from "./remarks.js";
 import { type MonitorParts, withUpdates } from "./steps.js";
 import { Ways } from "./ways.js";
 
-/** See `Language.monitor`. */
+/** See `Rewriting.monitor`. */
 export function addMonitors(original: Model, claims: readonly number[]): Monitored {
   let model = original;
   const added = new Map<string, MonitorParts>();

@@ -26,7 +26,7 @@ import { PrivateSteps } from "./private-steps.js";
 /** The labels at which processes may run alone, by process. */
 type Plan = readonly (readonly PrivateLabel[])[];
 
-/** See `Language.partialOrders`. */
+/** See `Rewriting.partialOrders`. */
 export function partialOrders(model: Model, selected: readonly number[], hasSymmetry: boolean): readonly Model[] {
   const isOfStates = (claim: number) => ["invariant", "reachable"].includes(present(model.claims[claim]).kind);
   const hasQueue = model.channels.some(({ order }) => ORDERS[order].isQueue);

@@ -31,7 +31,7 @@ export function moduleOf(body: string, config = "INVARIANT Safe"): Outline {
 
 /** Searches until it is over, or has done this much work. */
 export async function searchByRarity(model: Outline, most: number, options: InternalOptions = {}) {
-  const apart = languageOf(model).apart?.(model) ?? model;
+  const apart = languageOf(model).evaluating?.apart(model) ?? model;
   const search = new RaritySearch(apart, options);
   const finds: Find[] = [];
   while (!search.isOver && search.work < most) {

@@ -17,7 +17,7 @@ import { checkSwitched } from "./both.js";
 /* Interned searches with threads, checkpoints and little memory. */
 
 const defaults = { ...loweringBudget };
-const lowering = present(tla.lowering);
+const lowering = present(tla.evaluating?.lowering);
 
 afterEach(() => {
   Object.assign(loweringBudget, defaults);
@@ -49,7 +49,7 @@ function twoWorkers() {
 /** Returns a function that counts the recoders of interned code. Unrolling is refused. */
 function watchLowering() {
   const onRecoder = vi.fn();
-  vi.spyOn(tla, "lowering").mockImplementation((model, claims, options) => {
+  vi.spyOn(present(tla.evaluating), "lowering").mockImplementation((model, claims, options) => {
     if (!options.isInterned && options.shapes === undefined) throw new Unsupported("this test", undefined);
     const real = lowering(model, claims, options);
     const lowered = real.lower();
@@ -143,7 +143,7 @@ test.each([
 ])("a search that was saved after %i s gets the code %j", async (seconds, kinds) => {
   const from = { ...restored(await save("", CONTINUE)), seconds };
   Object.assign(loweringBudget, { work: 4000, wait: Infinity, time: Infinity, trial: Infinity });
-  const spy = vi.spyOn(tla, "lowering");
+  const spy = vi.spyOn(present(tla.evaluating), "lowering");
   const result = await check(letters(), { ...CONTINUE, from });
   expect(spy.mock.results.map(({ value }) => value.isInterned)).toEqual(kinds);
   expect(comparable(result)).toEqual(comparable(await checkSwitched("OFF", letters(), CONTINUE)));

@@ -45,7 +45,7 @@ const grid = (config = OPEN, size = 9, body = GRID) => modelOf(body, `CONSTANT N
 
 const AMPLE = { searched: 1000, expansions: Infinity };
 const defaults = { ...loweringBudget };
-const lowering = present(tla.lowering);
+const lowering = present(tla.evaluating?.lowering);
 
 // These tests are about unrolled code. Those of interned code are in tiers.gate.test.ts.
 beforeEach(() => {
@@ -99,7 +99,7 @@ describe("a search", () => {
   });
 
   test("has half the nodes if memory is tight", async () => {
-    const spy = vi.spyOn(tla, "lowering");
+    const spy = vi.spyOn(present(tla.evaluating), "lowering");
     await move();
     await move(OPEN, {}, { memory: 1.5 * defaults.memory });
     expect(spy.mock.calls.map(([, , { maxNodes }]) => maxNodes)).toEqual([defaults.nodes, defaults.nodes / 2]);
@@ -176,7 +176,7 @@ describe("a search", () => {
   });
 
   test("has no budget once it has moved", async () => {
-    const spy = vi.spyOn(tla, "lowering");
+    const spy = vi.spyOn(present(tla.evaluating), "lowering");
     const controller = new AbortController();
     expect(await move(OPEN, {}, { signal: controller.signal })).toBeUndefined();
     controller.abort();
@@ -208,7 +208,7 @@ describe("a search", () => {
   });
 
   test("goes on after any exception", async () => {
-    vi.spyOn(tla, "lowering").mockImplementation(() => {
+    vi.spyOn(present(tla.evaluating), "lowering").mockImplementation(() => {
       throw new TypeError("a bug");
     });
     expect(await move()).toBe("of an internal error: a bug");
@@ -217,7 +217,7 @@ describe("a search", () => {
   test("keeps its states if it is interrupted while the lowered search is behind", async () => {
     Object.assign(loweringBudget, { work: 500, wait: Infinity });
     const controller = new AbortController();
-    vi.spyOn(tla, "lowering").mockImplementation((model, claims, options) => {
+    vi.spyOn(present(tla.evaluating), "lowering").mockImplementation((model, claims, options) => {
       controller.abort();
       return lowering(model, claims, { ...options, isOver: () => false });
     });
@@ -318,7 +318,7 @@ test.each([
   ["a constraint", `${OPEN} CONSTRAINT Near`, "Depth < 27", "Depth < 22"],
 ])("the guard finds code that is wrong in all states of one depth about %s", async (what, config, right, wrong) => {
   const body = GRID.replaceAll(right, wrong);
-  vi.spyOn(tla, "lowering").mockImplementation((_, claims, options) => {
+  vi.spyOn(present(tla.evaluating), "lowering").mockImplementation((_, claims, options) => {
     const other = lowering(grid(config, 9, body) as TlaModel, claims, options);
     return Object.assign(other, { learn: () => {} });
   });

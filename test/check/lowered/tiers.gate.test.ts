@@ -18,7 +18,7 @@ import { checkSwitched } from "./both.js";
 useSmallBatches();
 
 const defaults = { ...loweringBudget };
-const lowering = present(tla.lowering);
+const lowering = present(tla.evaluating?.lowering);
 const OPEN = "CHECK_DEADLOCK FALSE";
 
 /** 27 chains of 24 steps. `extra` is evaluated in the last step. */
@@ -50,7 +50,7 @@ beforeEach(() => {
   Object.assign(loweringBudget, { work: 80, wait: Infinity, time: Infinity, trial: Infinity, patience: 0 });
   written = [];
   onAttempt = refuseUnrolling;
-  vi.spyOn(tla, "lowering").mockImplementation((model, claims, options) => {
+  vi.spyOn(present(tla.evaluating), "lowering").mockImplementation((model, claims, options) => {
     const real = lowering(model, claims, options);
     const lowerReally = real.lower.bind(real);
     const lower = () => {

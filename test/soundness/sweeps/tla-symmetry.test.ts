@@ -177,7 +177,7 @@ test("lowered code decides a claim only if it cannot tell the values apart", () 
   const outcomeOf = (formula: string): string => {
     const claim = model.claims.findIndex(({ name }) => name === `Formula${formulas.indexOf(formula)}`);
     try {
-      const lowering = present(tla.lowering)(model, [claim], {
+      const lowering = present(tla.evaluating?.lowering)(model, [claim], {
         isReduced: true,
         maxNodes: 20_000,
         isOver: () => false,

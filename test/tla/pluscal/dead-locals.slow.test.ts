@@ -190,7 +190,7 @@ test("random algorithms keep their verdicts and safety traces", { timeout: 3_600
     const claims = "Recurs == []<>(x = 1)\nSettles == <>[](x = 0)\nResponds == x = 1 ~> x = 0\nSafe == x = 0\n====";
     const plain = text.replace(/Recurs ==.*/s, claims).replace(/(variables \w+) (= y|\\in \{0, x\});/g, "$1 = 0;");
     const { model } = compile(seed % 5 === 0 ? text : plain, config);
-    if (model?.language?.reduce?.(model, [...model.claims.keys()]) === undefined) continue;
+    if (model?.language?.reduce(model, [...model.claims.keys()]) === undefined) continue;
     const { full, reduced } = await compare(model, seed % 3 === 0 ? undefined : "reference");
     if (reduced.counts.states < full.counts.states) smaller += 1;
   }

@@ -40,7 +40,11 @@ export function compareLowered(model: TlaModel, isInterned = false): Compared | 
   const { system } = tla.engine(model, claims);
   let compared: Compared | undefined;
   try {
-    const lowering = present(tla.lowering)(model, claims, { maxNodes: 20_000, isInterned, isOver: () => false });
+    const lowering = present(tla.evaluating?.lowering)(model, claims, {
+      maxNodes: 20_000,
+      isInterned,
+      isOver: () => false,
+    });
     for (let widenings = 0; ; widenings++) {
       const comparison = new Comparison(model, system, lowering.lower().compiled);
       compared = { states: comparison.run(), failures: comparison.failures, widenings };

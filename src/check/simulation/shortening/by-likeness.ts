@@ -28,7 +28,7 @@ export function groundOf(model: Outline, claims: readonly number[], isInterned =
   const limits = { isInterned, maxNodes: Infinity, isOver: () => false };
   let code: CompiledModel | undefined;
   const walker = walkerIfSupported(() => {
-    const lower = () => language.lowering?.(model, claims, limits).lower().compiled;
+    const lower = () => language.evaluating?.lowering(model, claims, limits).lower().compiled;
     code =
       (isInterned ? withinUnits(STEP_LIMITS.units, lower) : undefined) ??
       language.compile(model, claims, { effects: "thrown" });

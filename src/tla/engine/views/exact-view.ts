@@ -47,7 +47,7 @@ export function remarkOnView(machine: Machine, view: Named, isFinished = true): 
   return { ...remarkOn("view exact", { claims: [], span: expr.span, message }), details: { view: name } };
 }
 
-/** See `Language.inexactView`. `everystep tlc` trusts a view, as TLC does. */
+/** See `Evaluating.inexactView`. `everystep tlc` trusts a view, as TLC does. */
 export function inexactViewOf(machine: Machine): InexactView | undefined {
   const { spec, options, behaviour, claims } = machine;
   if (spec.view === undefined || behaviour === undefined || options.staysInConstraints) return undefined;

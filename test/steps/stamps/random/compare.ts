@@ -17,7 +17,7 @@ function modelIn(text: string): Model {
 /** Makes the first row of the table, for all claims. Returns undefined after a refusal. */
 export function variantOf(text: string): StampVariant | undefined {
   const model = modelIn(text);
-  const variant = steps.variants?.(model, [...model.claims.keys()])[0]?.make();
+  const variant = steps.bounding?.variants(model, [...model.claims.keys()])[0]?.make();
   return variant && "model" in variant ? variant : undefined;
 }
 

@@ -1,0 +1,80 @@
+import type { Span } from "../../base/source.js";
+import type { CompiledModel } from "../abi/abi.js";
+import type { Outline } from "../outline.js";
+import type { Gap } from "../remarks/gap.js";
+import type { CompileModelOptions } from "./compiling.js";
+
+/*
+ * The ability of a language whose search begins in an evaluator, as TLA+ does. It can move to compiled code later, and
+ * its specs can do more than take steps. For example, one that writes a file must not be searched twice.
+ */
+
+export interface Evaluating<M extends Outline, S> {
+  /** Begins to translate a model whose compiled code is hosted to code that is not. */
+  lowering(model: M, claims: readonly number[], options: CompileModelOptions & LoweringLimits): Lowering<S>;
+  /** Returns a model that has `Outline.timeBound` in place of the constraints on the time, if it has any. */
+  withTimeBound(model: M): M | undefined;
+  /** False if a second search of the model would repeat an effect. */
+  maySearchAgain(model: M): boolean;
+  /** Returns a copy with an evaluator of its own, which prints nothing, and has no `VIEW` and no postcondition. */
+  apart(model: M): M;
+  /** Returns the `VIEW`, unless it is exact. Call it only after a complete search, whose steps it may take again. */
+  inexactView(model: M): InexactView | undefined;
+  /** Returns the data files that the model has read so far. `size` counts characters. */
+  dataFiles(model: M): readonly { readonly path: string; readonly size: number }[];
+}
+
+/** A `VIEW` under which a search may miss states that matter. */
+export interface InexactView {
+  readonly name: string;
+  readonly span: Span;
+  readonly gap: Gap;
+  /** True if the model names it after `within`. */
+  readonly isAccepted: boolean;
+  /** True if a second search would write a file again. */
+  readonly isWriting: boolean;
+}
+
+export interface LoweringLimits {
+  /** `LoweredModel.shapes` of a search that is resumed. */
+  readonly shapes?: string | undefined;
+  readonly maxNodes: number;
+  /** True for code over interned values, which has loops, and needs no shapes. `shapes` overrules it. */
+  readonly isInterned?: boolean | undefined;
+  /** True to give up at once. */
+  readonly isOver: () => boolean;
+}
+
+/** The work that a search lets an attempt at lowering do. */
+export interface Allowance {
+  /** The steps and expansions of the search. Walks do about as many. */
+  readonly searched: number;
+  /** The most states that a round of sampling expands. */
+  readonly expansions: number;
+  /** True if the states multiply with each level. Then the search stays shallow, and its histories stay short. */
+  readonly isShallow?: boolean;
+}
+
+/** See docs/internals/lowering.md. Each method may throw `Unsupported`. */
+export interface Lowering<S> {
+  /** True if its code works on interned values. */
+  readonly isInterned: boolean;
+  /** True if the spec and the states that it has first learnt are so large that unrolling is a gamble. */
+  readonly isLarge: boolean;
+  /**
+   * Lets the shapes cover some states of a search. As that search can go on, `lower` then gives up early.
+   *
+   * @param arms its `Counters.arms`
+   */
+  learn(states: readonly S[], allowance: Allowance, arms?: ArrayLike<number>): void;
+  lower(): LoweredModel;
+  /** Widens the shapes after lowered code has failed in a state. Returns false if the engine fails or warns there. */
+  widen(state: S): boolean;
+}
+
+export interface LoweredModel {
+  /** Has the branches of the engine. An error of this code says only that the engine has to decide. */
+  readonly compiled: CompiledModel;
+  /** The text from which the same model is lowered again. */
+  readonly shapes: string;
+}
