@@ -22,7 +22,8 @@ import { TURN } from "./work.js";
 
 /*
  * A *hunt* is a check without a first search. The searches for bugs take turns with fixed shares, until one has a find.
- * See docs/internals/agenda.md.
+ * For example, `everystep check paxos.steps --hunt --time 5m` reports the first violation, or nothing after five
+ * minutes. See docs/internals/agenda.md.
  */
 
 /** The work of each other search for a turn of the search by rarity. */
@@ -32,7 +33,6 @@ const WORK_OF_OTHERS = { tla: TURN / 8, steps: TURN / 2 };
 const SMALL = { maxStates: 1_000_000, maxSteps: 2_000_000 };
 
 const HUNTING = "hunting for a bug";
-const SHORTENING = "shortening a trace";
 
 /** Seeks one violation. No claim holds in the result. */
 export async function hunt(model: Outline, given: InternalOptions): Promise<CheckResult> {
@@ -44,7 +44,7 @@ export async function hunt(model: Outline, given: InternalOptions): Promise<Chec
   const agenda = new Agenda(model, {
     ...given,
     ...{ maySeekBugs: true, workers: 1, onKnown: undefined, onRung: undefined },
-    onProgress: ({ activity }) => report(activity === SHORTENING ? activity : HUNTING),
+    onProgress: ({ activity = HUNTING, isShortening }) => report(isShortening ? activity : HUNTING),
   });
   const { clock, facts } = agenda;
   agenda.schedule(listTasks(agenda));

@@ -17,6 +17,8 @@ export interface Fault {
   readonly parts: readonly Part[];
   /** What to write instead. */
   readonly hint?: string | undefined;
+  /** Present if two writes of one safe register overlap. JSON leaves it out. */
+  readonly isOverlap?: true | undefined;
 }
 
 /** A sub-expression as written, with its value. */

@@ -57,7 +57,7 @@ export function describeCut(cut: Cut | undefined): string {
 
 /** True if a mutant was noticed because this claim fails, and not because its verdict is only weaker. */
 export function isFailureOf(claim: string, outcome: Outcome): boolean {
-  return outcome.status === "noticed" && outcome.by.message === `${claim} fails`;
+  return outcome.status === "noticed" && outcome.by.name === claim && outcome.by.isFailure === true;
 }
 
 type Found = Omit<Notice, "model">;
@@ -70,8 +70,10 @@ function refutationIn(result: CheckResult, baseline: Baseline): Found | undefine
   const claim = changed.find(({ kind }) => kind !== "deadlock");
   const { fault, during } = result.faults.find((each) => each.fault.kind === "assert") ?? result.faults[0] ?? {};
   // An error ends runs, which may be the only reason for a verdict that needs a complete search.
-  if (claim !== undefined && (fault === undefined || claim.trace !== undefined))
-    return { kind: "claim", name: claim.name, message: `${claim.name} ${claim.status}` };
+  if (claim !== undefined && (fault === undefined || claim.trace !== undefined)) {
+    const { name, status } = claim;
+    return { kind: "claim", name, isFailure: status === "fails", message: `${name} ${status}` };
+  }
   if (fault !== undefined)
     return { kind: fault.kind === "assert" ? "assertion" : "error", message: `${during}: ${fault.message}` };
   const [deadlock] = changed;

@@ -8,6 +8,8 @@ export interface Notice {
   readonly kind: "claim" | "deadlock" | "assertion" | "error" | "exact" | "grade";
   /** The name of the claim. */
   readonly name?: string | undefined;
+  /** True if that claim fails, and has not only a weaker verdict. JSON leaves it out. */
+  readonly isFailure?: boolean | undefined;
   readonly model: string | undefined;
   readonly message: string;
 }

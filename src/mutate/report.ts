@@ -262,7 +262,8 @@ export function formatMutationJson(report: MutationReport): string {
     const changed = sourceOf(mutant, report);
     const place = { file, ...changed.position(focus.start), within };
     const diff = tla && formatPatch(changed, mutant);
-    return { ...place, description, edit: { ...span, replacement }, diff, ...outcome };
+    const shown = outcome.status === "noticed" ? { ...outcome, by: { ...outcome.by, isFailure: undefined } } : outcome;
+    return { ...place, description, edit: { ...span, replacement }, diff, ...shown };
   });
   const { "not checked": notChecked, ...others } = totalsOf(tried);
   const head = { format: "everystep-mutate", version: 1, file: source.name, isLab };

@@ -56,8 +56,8 @@ export function isOnlyFailure(result: CheckResult): boolean {
   return result.status === "fails" && listed.length <= 1 && hasTraces;
 }
 
-function isLeftAtViolation({ status, reason = "" }: ClaimResult): boolean {
-  return status === "undecided" && reason.endsWith("first violation");
+function isLeftAtViolation(claim: ClaimResult): boolean {
+  return claim.status === "undecided" && claim.isLeftAtViolation === true;
 }
 
 /** Returns the words that follow the outcome of "no deadlock" if busy waits or finished processes hide one. */

@@ -5,7 +5,7 @@ import { startClock } from "../../check/clock.js";
 import { RUNS_AFTER_CUT } from "../../check/further/budgets.js";
 import { type Round, surveyRuns, type Walked } from "../../check/growth/survey.js";
 import { withoutLinearizable } from "../../check/monitor/monitored.js";
-import type { InternalOptions } from "../../check/options.js";
+import type { InternalOptions, Progress } from "../../check/options.js";
 import { claimOf } from "../../check/outcome/claim-outcome.js";
 import { selectClaims } from "../../check/select-claims.js";
 import { describeWalks } from "../../check/simulation/describe-walks.js";
@@ -149,14 +149,14 @@ export async function walk(given: Outline, result: CheckResult, options: WalkOpt
   const limit = isGuarded ? Math.min(seconds, guard) : seconds;
   if (isGuarded && options.known) options.onProvisional?.(options.known, limit + GRACE_SECONDS);
   const { states, steps, depth } = result.counts;
-  const report = (activity: string | undefined) => (): void =>
+  const report = (doing: Pick<Progress, "activity" | "isShortening">) => (): void =>
     options.onProgress?.({
       states,
       steps,
       depth,
       queue: result.unexplored,
       seconds: result.seconds + clock.elapsed(),
-      activity,
+      ...doing,
     });
   const names = claims.filter((claim) => !partial.includes(claim)).map((claim) => claimOf(claim, model).name);
   const checked = [...new Set([...(result.walks?.checked ?? []), ...names])];
@@ -173,9 +173,9 @@ export async function walk(given: Outline, result: CheckResult, options: WalkOpt
       simulation.advance(Math.min(draws, maxDraws)),
     );
     const advance = (draws: number): boolean => !isOver(end) && step(draws);
-    await muted(engine, () => inTimeSlices({ advance }, report(batch ? undefined : "taking random runs"))).finally(() =>
-      simulation.endThreads(),
-    );
+    await muted(engine, () =>
+      inTimeSlices({ advance }, report(batch ? {} : { activity: "taking random runs" })),
+    ).finally(() => simulation.endThreads());
     if (batch) batch.done += simulation.work;
     walks.runs += simulation.runs;
     walks.steps += simulation.steps;
@@ -190,7 +190,8 @@ export async function walk(given: Outline, result: CheckResult, options: WalkOpt
     options.onMemoryLimit?.(options.memory);
     const grace = new Grace(signal, seconds - clock.elapsed());
     const described = describeWalks(engine, simulation, replayed, grace, "failures");
-    const found = await keepFailures(prepared, options, () => finish(described, report("shortening a trace")));
+    const showShortening = report({ activity: "shortening a trace", isShortening: true });
+    const found = await keepFailures(prepared, options, () => finish(described, showShortening));
     return { result: { ...withRemarks(withFailures(result, found, given), found.remarks), walks } };
   }
   if (walks.steps === (result.walks?.steps ?? 0)) return { result };

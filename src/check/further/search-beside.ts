@@ -61,7 +61,8 @@ export function optionsBeside(
     onProgress: (now) => {
       own.onProgress?.(now);
       const seconds = clock.totalSeconds();
-      options.onProgress?.({ states, steps, depth, queue: now.queue, activity: activity ?? now.activity, seconds });
+      const doing = { activity: activity ?? now.activity, ...(now.isShortening && { isShortening: true }) };
+      options.onProgress?.({ states, steps, depth, queue: now.queue, seconds, ...doing });
     },
   };
 }

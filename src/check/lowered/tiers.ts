@@ -2,7 +2,7 @@ import { isForced, isSwitchedOff } from "../../base/shortcuts.js";
 import type { Work } from "../../engine/time-slices.js";
 import type { LoweringProfile } from "../outcome/profile.js";
 import { loweringBudget } from "./budget.js";
-import { HAS_ERROR, type MoveOptions, MovingSearch, type Run } from "./move.js";
+import { type MoveOptions, MovingSearch, type Run } from "./move.js";
 
 /*
  * Interned code is cheap to write, so the first search moves there almost at once. Unrolled code is faster, but only a
@@ -47,8 +47,7 @@ export function loweringSearch<S, R extends Run<S>>(
       return outer.isLeaderWaiting || (!isUnrolled() && inner.isLeaderWaiting);
     },
     get notLowered() {
-      const hasTried = inner.hasFailed || inner.notLowered === HAS_ERROR;
-      return outer.notLowered && inner.notLowered && (hasTried ? inner : outer).notLowered;
+      return outer.notLowered && inner.notLowered && (inner.hasFailed ? inner : outer).notLowered;
     },
     get times() {
       return {

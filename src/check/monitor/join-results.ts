@@ -9,13 +9,15 @@ import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { locationOf } from "../../search/verdicts.js";
 import { statusOfClaims } from "../outcome/grant-holds.js";
 
+export type WhyUndecided = Partial<Pick<ClaimResult, "reason" | "isLeftAtViolation">>;
+
 /** Marks the selected claims that a search has left out. */
-export function withUndecided(result: CheckResult, selected: readonly ClaimOutline[], reason: string): CheckResult {
+export function withUndecided(result: CheckResult, selected: readonly ClaimOutline[], why: WhyUndecided): CheckResult {
   const isLeftOut = ({ kind, name, status }: ClaimResult): boolean =>
     status === "not selected" && selected.some((each) => each.kind === kind && each.name === name);
   if (!result.claims.some(isLeftOut)) return result;
   const claims = result.claims.map(
-    (claim): ClaimResult => (isLeftOut(claim) ? { ...claim, status: "undecided", reason } : claim),
+    (claim): ClaimResult => (isLeftOut(claim) ? { ...claim, ...why, status: "undecided" } : claim),
   );
   return { ...result, claims, status: result.status === "fails" ? "fails" : "incomplete" };
 }

@@ -11,13 +11,14 @@ import { isCutByCaller, searchBeside } from "../further/search-beside.js";
 import { budgetAfter } from "../further/variant-search.js";
 import type { Check, InternalOptions } from "../options.js";
 import { mapEvidence } from "../outcome/carry-remarks.js";
+import { LEFT_AT_VIOLATION } from "../outcome/claim-outcome.js";
 import { isGranted } from "../outcome/grant-holds.js";
 import { isResumable, listUnrefuted, withUnfinished } from "../outcome/unfinished.js";
 import { onlyFailures } from "../outcome/untraced.js";
 import { BEFORE_GRAPH, Pauses, runToEnd, type Searching, type SearchSize } from "../running/pauses.js";
 import { selectClaims } from "../select-claims.js";
 import { withGrowthNotes, withoutLimitOnOrders } from "./growth.js";
-import { joinResults, withBoundNoted, withUndecided } from "./join-results.js";
+import { joinResults, type WhyUndecided, withBoundNoted, withUndecided } from "./join-results.js";
 import { keepClaims, monitor, restateFailures, restateTrace, withoutLinearizable } from "./monitored.js";
 
 /*
@@ -26,7 +27,7 @@ import { keepClaims, monitor, restateFailures, restateTrace, withoutLinearizable
  * that holds within that bound is searched again without it. See docs/internals/linearizability.md.
  */
 
-const NOT_ALL_VISITED = "not every state was visited";
+const NOT_ALL_VISITED = { reason: "not every state was visited" };
 const LATER_SEARCH = "the search for the other claims";
 
 const checkToEnd: Check = (model, options) => runToEnd(checkOnce(model, options));
@@ -62,7 +63,7 @@ export class MonitoredCheck {
 
   async *searchWithoutMonitors(): Searching {
     const found = yield* checkOnce(this.#plain, { ...this.options, log: undefined });
-    return withUndecided(found, this.#selected, "induction does not cover linearizability");
+    return withUndecided(found, this.#selected, { reason: "induction does not cover linearizability" });
   }
 
   /** Passes on the pauses of the search with the monitors. In one of them, the later searches get some of the time. */
@@ -101,8 +102,7 @@ export class MonitoredCheck {
   async searchForOpenClaims(first: CheckResult): Promise<CheckResult> {
     const { options, clock } = this;
     const isAtViolation = !first.exact && first.cut === undefined;
-    const reason = isAtViolation ? "the search stopped at the first violation" : NOT_ALL_VISITED;
-    let result = this.#restateFirst(first, reason);
+    let result = this.#restateFirst(first, isAtViolation ? LEFT_AT_VIOLATION : NOT_ALL_VISITED);
     const finished = (): CheckResult => ({ ...withTimeLimit(result, options.seconds), seconds: clock.totalSeconds() });
     const isBounded = first.constraints.some(({ name }) => name === PENDING || name === FEW_ORDERS);
     const isPartial = !first.exact || first.faults.length > 0 || isBounded;
@@ -148,9 +148,9 @@ export class MonitoredCheck {
     return `${this.options.searchName ?? ""}/monitors ${this.#others.indexOf(later)}`;
   }
 
-  /** @param reason why the claims that the monitors leave out are undecided */
-  #restateFirst(result: CheckResult, reason: string): CheckResult {
-    return withUndecided(restate(result, this.monitored), this.#selected, reason);
+  /** @param why the claims that the monitors leave out are undecided */
+  #restateFirst(result: CheckResult, why: WhyUndecided): CheckResult {
+    return withUndecided(restate(result, this.monitored), this.#selected, why);
   }
 }
 

@@ -102,6 +102,8 @@ export interface Progress {
   readonly isAmongInitial?: boolean | undefined;
   /** A phrase such as "checking liveness", while something other than the search runs. Its wording may change. */
   readonly activity?: string | undefined;
+  /** True while the trace of a find is being shortened. */
+  readonly isShortening?: boolean | undefined;
   /** The number of workers of a cluster. */
   readonly workers?: number | undefined;
 }

@@ -11,7 +11,13 @@ import { describeDuring, pathOfStep, traceOf } from "./trace.js";
 import { announce, type Untraced } from "./untraced.js";
 
 export type Outcome = (Granted | { readonly status: Exclude<ClaimStatus, Granted["status"]> }) &
-  Partial<Pick<ClaimResult, "within" | "reason" | "trace" | "why" | "induction" | "waits">>;
+  Partial<Pick<ClaimResult, "within" | "reason" | "trace" | "why" | "induction" | "waits" | "isLeftAtViolation">>;
+
+export const LEFT_AT_VIOLATION: Outcome = {
+  status: "undecided",
+  reason: "the search stopped at the first violation",
+  isLeftAtViolation: true,
+};
 
 export function claimResult(claim: ClaimOutline | "deadlock", found: Outcome): ClaimResult {
   const about =
@@ -143,6 +149,7 @@ export function claimOf(index: number, model: Outline): ClaimOutline {
 
 /** Returns the outcome of a claim whose check after the search did not take place. */
 export function undecidedOutcome<S>(engine: Engine<S>, search: SearchResult<S>): Outcome {
+  if (search.counters.end === "violation") return LEFT_AT_VIOLATION;
   const { reason } = outcomeWithoutViolation(engine, search);
   return { status: "undecided", reason: reason ?? "the check was stopped before it was decided" };
 }
@@ -175,7 +182,6 @@ function explainedTrace<S>(claim: number, engine: Engine<S>, path: readonly Path
 const UNEVALUABLE: Outcome = { status: "undecided", reason: "its evaluation ended in an error" };
 
 function outcomeWithoutViolation<S>(engine: Engine<S>, search: SearchResult<S>, claim?: number): Outcome {
-  if (search.counters.end === "violation")
-    return { status: "undecided", reason: "the search stopped at the first violation" };
+  if (search.counters.end === "violation") return LEFT_AT_VIOLATION;
   return grantHolds(coverageOf(engine, search, claim === undefined ? undefined : claimOf(claim, engine.model).name));
 }

@@ -1,6 +1,5 @@
 import type { Engine } from "../../engine/engine.js";
 import type { InexactView } from "../../engine/language.js";
-import { isOverlap } from "../../engine/memory/buffers.js";
 import type { Outline } from "../../engine/outline.js";
 import { type Gap, gapsOf } from "../../engine/remarks/gap.js";
 import type { CheckResult, ClaimResult, Status, Trace } from "../../engine/result.js";
@@ -115,7 +114,7 @@ export function coverageOf<S>(engine: Engine<S>, search: SearchResult<S>, claim?
     hasAllInitialStates: counters.hasAllInitialStates,
     hasInitialState: counters.states > 0 || model.hasOnlyAssumptions === true,
     isComplete: counters.end === "exhausted" && counters.unexplored === 0,
-    hasOverlap: search.verdicts.faults.some(({ fault }) => isOverlap(fault)),
+    hasOverlap: search.verdicts.faults.some(({ fault }) => fault.isOverlap),
     assumed: cuttingConstraints(model, search),
     acceptedView: view?.isAccepted ? view.name : undefined,
     reductions: symmetry === undefined ? [] : [{ name: "symmetry", isVerified }],

@@ -1,20 +1,12 @@
 import type { Datum } from "../datum.js";
 import { keyText } from "../datum-text.js";
 import type { BufferedWrite, TraceStep } from "../trace-step.js";
-import type { Fault } from "../transition-system.js";
 
 /** The constraint that bounds `memory tso` and `memory safe`. */
 export const MEMORY = "memory";
 
 /** A waiting write is a variant whose arguments are its keys and its value. Its name is the place: `node[].next`. */
 export const KEY_GAP = "[]";
-
-/** Begins the message of the assertion that a safe register has one writer at a time. Checkpoints may store it. */
-export const OVERLAP = "two writes of one cell";
-
-export function isOverlap({ kind, message }: Fault): boolean {
-  return kind === "assert" && message.startsWith(OVERLAP);
-}
 
 /** True if a write reaches memory in the step, or a cell flickers. The spec has no text for such a step. */
 export function isOfMemory(step: TraceStep | undefined): boolean {

@@ -68,7 +68,13 @@ export function migrateResult(stored: StoredCheck): CheckResult {
     ...ownRemarks.map(withDetails),
     ...remarksOnAssumed(assumes),
   ];
-  return { ...result, cut: migrateCut(result.cut), remarks };
+  const claims = result.remarks ? result.claims : result.claims.map(migrateClaim);
+  return { ...result, claims, cut: migrateCut(result.cut), remarks };
+}
+
+/** This fact was stored only in a sentence. */
+function migrateClaim(claim: ClaimResult): ClaimResult {
+  return claim.reason?.endsWith("first violation") ? { ...claim, isLeftAtViolation: true } : claim;
 }
 
 function migrateCut(cut: StoredCheck["cut"]): Cut | undefined {

@@ -79,13 +79,18 @@ interface At {
   readonly at: SpanJson | undefined;
 }
 
-export interface ClaimJson extends Omit<ClaimResult, "kind" | "span" | "trace" | "choices" | "isUnrefutedInside">, At {
+export interface ClaimJson
+  extends Omit<ClaimResult, "kind" | "span" | "trace" | "choices" | "isUnrefutedInside" | "isLeftAtViolation">,
+    At {
   readonly kind: ClaimResult["kind"] | "linearizable";
   readonly trace: TraceJson | undefined;
   readonly choices: ChoicesJson | undefined;
 }
 
-export interface FaultJson extends Omit<Fault, "span">, At, Omit<FaultResult, "fault" | "trace" | "choices"> {
+export interface FaultJson
+  extends Omit<Fault, "span" | "isOverlap">,
+    At,
+    Omit<FaultResult, "fault" | "trace" | "choices"> {
   readonly trace: TraceJson;
   readonly choices: ChoicesJson | undefined;
 }
@@ -200,7 +205,7 @@ function toClaimsAndFaults(
   source: Source | undefined,
 ): Pick<CheckDocument, "claims" | "faults"> {
   return {
-    claims: result.claims.map(({ span, trace, choices, isUnrefutedInside, ...claim }) => ({
+    claims: result.claims.map(({ span, trace, choices, isUnrefutedInside, isLeftAtViolation, ...claim }) => ({
       ...withKeyword(claim),
       at: positionOf(span, source),
       trace: trace && toTraceJson(trace),
@@ -226,7 +231,7 @@ export function toRemarksJson(remarks: readonly Remark[], source: Source | undef
 }
 
 export function toFaultJson(
-  { fault: { span, ...fault }, trace, choices, ...place }: FaultResult,
+  { fault: { span, isOverlap, ...fault }, trace, choices, ...place }: FaultResult,
   source: Source | undefined,
 ): FaultJson {
   return {

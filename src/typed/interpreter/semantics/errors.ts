@@ -139,10 +139,13 @@ export function keyOutsideType(key: Value, expr: Expr, keys: Type, frame: Frame)
 }
 
 export function assertionFailed(
-  { condition, says, span, message, hint }: StatementNode<"assert">,
+  { condition, says, span, message, hint, isOverlap }: StatementNode<"assert">,
   frame: Frame,
 ): EvaluationFault {
-  if (message !== undefined) return withHint(fault("assert", message, span, [], frame), hint);
+  if (message !== undefined) {
+    const added = withHint(fault("assert", message, span, [], frame), hint);
+    return isOverlap ? new EvaluationFault({ ...added.fault, isOverlap }) : added;
+  }
   const failure = `the assertion \`${frame.text(condition.span)}\` is false`;
   const sentence = says && withinWork(PART_WORK, () => formatTemplate(says, frame));
   return fault("assert", sentence ? `${failure}: ${sentence}` : failure, span, [condition], frame);
