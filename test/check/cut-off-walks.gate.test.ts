@@ -43,7 +43,7 @@ describe("walks after a cut-off", () => {
       process P { a: for j in 1..2 { send true to c[j] }  on crash { goto done } }`);
     expect(byGroup(await check(model, LIMIT)).general).toMatchObject([{ code: "no crash within broadcast" }]);
     const { status, general } = byGroup(await checkThenWalk(model, LIMIT));
-    expect([status, general]).toEqual(["fails", undefined]);
+    expect([status, general]).toEqual(["fails", []]);
   });
 
   it.each([

@@ -1,7 +1,7 @@
 import { present } from "../../../src/base/present.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { compile } from "../../../src/index.js";
-import { remarksOf } from "../../../src/report/remarks/remarks.js";
+import { remarksOf, toListedCheck } from "../../../src/report/remarks/remarks.js";
 import { textOf } from "../../support/models.js";
 
 /** @param more further declarations */
@@ -15,5 +15,5 @@ export function codesOf(result: CheckResult): string[] {
 }
 
 export function timeless(result: CheckResult): CheckResult {
-  return { ...result, seconds: 0 };
+  return { ...toListedCheck(result), seconds: 0 };
 }

@@ -3,6 +3,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import type { CheckOptions } from "../../../src/check/options.js";
 import { SpillFiles } from "../../../src/node/spill-files.js";
+import { toListedCheck } from "../../../src/report/remarks/remarks.js";
 import type { PackedOptions } from "../../../src/search/packed/options.js";
 import type { PackedSearch } from "../../../src/search/packed/search.js";
 import { barrierCell } from "../../../src/search/runtime/barrier.js";
@@ -66,7 +67,11 @@ async function checked(options: CheckOptions, packed: Omit<PackedOptions, "from"
     const search = new CompiledSearch(engine, compiled, { ...limits, ...packed, sizes });
     return { search, engine: { name: "generated", refused: undefined } };
   });
-  return JSON.stringify(result, (key, value) => (key === "seconds" || key === "spilled" ? undefined : value), 1);
+  return JSON.stringify(
+    toListedCheck(result),
+    (key, value) => (key === "seconds" || key === "spilled" ? undefined : value),
+    1,
+  );
 }
 
 test.each([{}, { continue: true }, { maxStates: 333 }])("counts and traces stay the same: %o", async (options) => {

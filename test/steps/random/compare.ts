@@ -9,6 +9,7 @@ import type { CompiledModel } from "../../../src/engine/abi/abi.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import type { SimulationResult } from "../../../src/engine/simulation-result.js";
+import { toListedCheck } from "../../../src/report/remarks/remarks.js";
 import type { Threads } from "../../../src/search/runtime/team.js";
 import { compileTree } from "../../../src/steps/compile.js";
 import { interpret } from "../../../src/steps/engine.js";
@@ -163,7 +164,7 @@ function brief(outcome: Outcome | SimulationResult): string {
 }
 
 function plain(result: CheckResult): unknown {
-  return { ...result, seconds: 0, engine: undefined, spilled: 0 };
+  return { ...toListedCheck(result), seconds: 0, engine: undefined, spilled: 0 };
 }
 
 interface Difference {

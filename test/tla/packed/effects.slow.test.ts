@@ -63,7 +63,7 @@ test.each(["PrintT(x)", ...OTHERS])("%s is compiled and lowered if it never runs
       lowering,
     );
     expect(result.engine).toEqual({ name: "generated", isLowered: lowering && true });
-    expect(byGroup(result).notes.map(({ code }) => code) ?? []).not.toContain("search slowed");
+    expect(byGroup(result).notes.map(({ code }) => code)).not.toContain("search slowed");
   }
 });
 

@@ -5,6 +5,7 @@ import type { CheckOptions } from "../../../src/check/options.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { OpenCheckpoint, saveCheckpoint } from "../../../src/node/checkpoint-file.js";
 import type { CheckSettings } from "../../../src/node/saved-file-types.js";
+import { toListedCheck } from "../../../src/report/remarks/remarks.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { compile } from "../../../src/steps/compile.js";
 import { useCountingClock } from "../../support/clock.js";
@@ -184,8 +185,8 @@ it(`${SPECS} random specs with possible and real errors come out as without redu
     if (whole.cut !== undefined) continue;
     const [found, reference] = [await check(model, all), await check(model, { ...all, engine: "reference" })];
     const shown = `seed ${seed}\n${text}`;
-    const { seconds: _, engine: __, ...plain } = found;
-    expect(reference, shown).toMatchObject(plain);
+    const { seconds: _, engine: __, ...plain } = toListedCheck(found);
+    expect(toListedCheck(reference), shown).toMatchObject(plain);
     if (found.symmetry?.unreduced === undefined) reduced += 1;
     else again += 1;
     expect(outcome(found), shown).toEqual(outcome(whole));
