@@ -1,7 +1,7 @@
 /*
  * Writes the files that a command leaves behind, so that a full disk or a crash never leaves an incomplete one:
  * `replaceFile("a.xml", (file) => writeFully(file, bytes))`. write-file-atomic makes a draft in the same folder, gives
- * it the mode and the owner of the old file, and renames it. Checkpoints have checkpoint-drafts.ts.
+ * it the mode and the owner of the old file, and renames it. Checkpoints have saving/checkpoint-drafts.ts.
  */
 import {
   accessSync,

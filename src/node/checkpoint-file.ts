@@ -3,8 +3,6 @@ import { Packr } from "msgpackr";
 import { migrateResult } from "../engine/remarks/migration.js";
 import type { CheckResult } from "../engine/result.js";
 import type { Checkpoint, SearchHead, Snapshot } from "../search/packed/checkpoint.js";
-import { replaceCheckpoint } from "./checkpoint-drafts.js";
-import { BlockReader, BlockWriter, DamagedFile } from "./checksummed-blocks.js";
 import {
   type CallError,
   damagedCheckpoint,
@@ -14,10 +12,12 @@ import {
   notACheckpoint,
 } from "./errors.js";
 import { readError } from "./files.js";
-import { decodeLoneSurrogates, encodeLoneSurrogates } from "./lone-surrogates.js";
 import { refuseOutput } from "./outputs.js";
 import { describeError, loadValidators, type SavedHead } from "./saved-file-types.js";
 import { findInconsistentTrace } from "./saved-run.js";
+import { replaceCheckpoint } from "./saving/checkpoint-drafts.js";
+import { BlockReader, BlockWriter, DamagedFile } from "./saving/checksummed-blocks.js";
+import { decodeLoneSurrogates, encodeLoneSurrogates } from "./saving/lone-surrogates.js";
 
 /*
  * A checkpoint: the text `everystep checkpoint` and a line break, one byte with the version of the format, then blocks

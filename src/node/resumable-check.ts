@@ -7,12 +7,12 @@ import type { CheckResult } from "../engine/result.js";
 import { sanitize } from "../report/printable-text.js";
 import type { CheckpointWriter, Snapshot } from "../search/packed/checkpoint.js";
 import { attempt } from "./attempt.js";
-import { removeDrafts } from "./checkpoint-drafts.js";
 import { OpenCheckpoint, refuseForeignFile, saveCheckpoint, spareOf } from "./checkpoint-file.js";
 import { changedSpec, checkpointsUnsupported, otherSpec } from "./errors.js";
 import type { EngineName } from "./resource-limits.js";
 import { type CheckFlags, refuseDifferentOptions, restoreFlags, settingsOf, specPathOf } from "./result-options.js";
 import type { CheckSettings, SavedHead } from "./saved-file-types.js";
+import { removeDrafts } from "./saving/checkpoint-drafts.js";
 import { readVersion } from "./version.js";
 
 export interface CheckpointOptions {

@@ -11,8 +11,8 @@ import { remarksOnWarnings, type Warning } from "../report/remarks/of-warnings.j
 import type { SpecInput } from "../tla/core.js";
 import { damagedRun, newerRun, notARun } from "./errors.js";
 import { readBytes, writeOutput } from "./files.js";
-import { decodeLoneSurrogates, encodeLoneSurrogates } from "./lone-surrogates.js";
 import { describeError, loadValidators, type SavedRun } from "./saved-file-types.js";
+import { decodeLoneSurrogates, encodeLoneSurrogates } from "./saving/lone-surrogates.js";
 import { readVersion } from "./version.js";
 
 /*

@@ -1,6 +1,6 @@
 import { readSync } from "node:fs";
 import { crc32 } from "node:zlib";
-import { writeFully } from "./atomic-write.js";
+import { writeFully } from "../atomic-write.js";
 
 /*
  * Blocks of bytes in a file, each with its length and a checksum over its number and its bytes. A reader notices lost,

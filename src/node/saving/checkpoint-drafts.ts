@@ -6,9 +6,9 @@
 import { randomUUID } from "node:crypto";
 import { fchmodSync, fchownSync, fsyncSync, readdirSync, renameSync, rmSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { followLinks, PRIVATE, withOpenFile } from "./atomic-write.js";
-import { attempt } from "./attempt.js";
-import { errorCode } from "./errors.js";
+import { followLinks, PRIVATE, withOpenFile } from "../atomic-write.js";
+import { attempt } from "../attempt.js";
+import { errorCode } from "../errors.js";
 
 /** Milliseconds after which an unchanged draft no longer belongs to a running process. */
 const ABANDONED_MS = 60_000;
