@@ -97,9 +97,9 @@ async function stopIn(search: number, text: string, states: number) {
 /** The first needs two checks, a search that draws has no checkpoints, and the last needs no further search. */
 const WITHOUT_ROW = ["finding in other version", "random sample", "swallowed disjunct"];
 
-it("each worded doubt that needs a search has a row", () => {
+it("each general doubt that needs a search has a row", () => {
   const codes = Object.entries(REMARKS).flatMap(([code, row]) =>
-    !("form" in row) && row.level === "doubt" && row.basis !== "text" ? [code] : [],
+    !("group" in row) && row.level === "doubt" && row.basis !== "text" ? [code] : [],
   );
   expect(codes.filter((code) => !DOUBTS.some(([known]) => known === code))).toEqual(WITHOUT_ROW);
 });
