@@ -32,6 +32,8 @@ export interface Diagnostic {
   readonly notes: readonly Note[];
   /** The likely intention: "did you mean `critical`?" */
   readonly hint?: string;
+  /** The name that it is about, if the caller has given that name, and so there is no span. */
+  readonly subject?: string;
   /** Present in a warning that the input is not read as it is written. A check then leaves claims undecided. */
   readonly misreading?: Misreading;
 }

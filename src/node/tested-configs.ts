@@ -122,7 +122,7 @@ export async function compileTest(
   const bounds = compilation.model?.constraints.map(({ name }) => name).concat(config?.view?.text ?? []);
   for (const each of named) {
     const unknown = compilation.diagnostics.find(
-      ({ code, message }) => code === UNKNOWN_TLA_CLAIM && message.endsWith(`\`${each.claim}\``),
+      ({ code, subject }) => code === UNKNOWN_TLA_CLAIM && subject === each.claim,
     );
     if (unknown !== undefined) throw wrongExpectation(source, each.span, unknown.message, unknown.hint);
     for (const name of "within" in each ? each.within : []) {

@@ -18,7 +18,7 @@ const withDoubts = (...doubts: Doubt[]): Outline => ({ ...counter(3), language: 
 
 it("without doubts, a check has the same verdicts and no remark", async () => {
   const [usual, bare] = [await check(counter(3)), await check(withDoubts())];
-  expect(usual.remarks).toMatchObject([{ code: "step never taken", name: "Never" }]);
+  expect(usual.remarks).toMatchObject([{ code: "step never taken", details: { name: "Never" } }]);
   expect(bare).toMatchObject({ status: "holds", claims: usual.claims, counts: usual.counts, remarks: [] });
 });
 

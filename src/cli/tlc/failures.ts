@@ -176,7 +176,7 @@ export function printPostconditions(job: Job, faults: readonly FaultResult[]): b
   for (const found of faults) {
     const name = found.during.slice(POSTCONDITION.length);
     const place = formatLocation(job.model.source, job.view.postconditionSpan(name) ?? found.fault.span);
-    const isFalse = found.fault.message.startsWith(`\`${name}\` is `) && found.fault.kind === "assert";
+    const isFalse = found.fault.isUnmet === true;
     const head = isFalse ? `Postcondition ${name} at ${place} is false.` : `Evaluating postcondition ${name} failed.`;
     job.out.error(
       isFalse ? codes.postconditionFalse : codes.postconditionError,

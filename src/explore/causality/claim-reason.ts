@@ -60,7 +60,7 @@ export function formatErrorReason(trace: Trace, model: Outline, failing: TraceSt
   const fault = branches.find((each) => each.fault && isSameDatum(keyOf(each.step), keyOf(failing)))?.fault;
   if (fault === undefined) return undefined;
   const values = formatReason({ text: "", value: false, bindings: [], parts: fault.parts }, trace, model);
-  const isBareAssertion = fault.kind === "assert" && !fault.message.includes("` is false: ");
+  const isBareAssertion = fault.kind === "assert" && !fault.hasSentence;
   if (isBareAssertion && values.endsWith(" is false")) return values;
   const text = sanitize(isBareAssertion ? excerptOf(fault.span, model) : fault.message.replace(/`([^`]*)`/g, "$1"));
   return values === "" ? text : `${text}, with ${values}`;

@@ -40,7 +40,13 @@ export function checkPostconditions(
   };
   const missed = neverTrue(machine).map(({ name, expr: { span } }) =>
     failure(
-      { kind: "assert", message: `\`${name}\` is listed under \`_POSSIBLE\`, but is never true`, span, parts: [] },
+      {
+        kind: "assert",
+        message: `\`${name}\` is listed under \`_POSSIBLE\`, but is never true`,
+        span,
+        parts: [],
+        isUnmet: true,
+      },
       name,
     ),
   );
@@ -69,7 +75,7 @@ function refute(
   if (truth !== false) return { fault: truth, isFalse: false };
   const parts = partsOf(explainConjuncts(evaluator, [{ term, bindings: [] }]));
   const { span } = falsePartOf(evaluator, term).expr;
-  return { fault: { kind: "assert", message: `\`${name}\` is false`, span, parts }, isFalse: true };
+  return { fault: { kind: "assert", message: `\`${name}\` is false`, span, parts, isUnmet: true }, isFalse: true };
 }
 
 function partsOf({ bindings, parts }: Explanation): readonly Part[] {

@@ -29,7 +29,7 @@ export function unknownClaim(name: string, { names }: Spec): Diagnostic {
   const definitions = [...names].flatMap(([each, { kind }]) => (kind === "definition" ? [each] : []));
   const hint = suggestionHint(name, [...definitions, "deadlock"]) ?? "name a definition of the module, or `deadlock`";
   const message = `the spec has no claim \`${name}\``;
-  return withAdvice({ code: UNKNOWN_TLA_CLAIM, severity: "error", message, notes: [] }, { hint });
+  return withAdvice({ code: UNKNOWN_TLA_CLAIM, severity: "error", message, notes: [], subject: name }, { hint });
 }
 
 export function actionAsConjunct(span: Span, name: string): Diagnostic {

@@ -148,7 +148,8 @@ export function assertionFailed(
   }
   const failure = `the assertion \`${frame.text(condition.span)}\` is false`;
   const sentence = says && withinWork(PART_WORK, () => formatTemplate(says, frame));
-  return fault("assert", sentence ? `${failure}: ${sentence}` : failure, span, [condition], frame);
+  const failed = fault("assert", sentence ? `${failure}: ${sentence}` : failure, span, [condition], frame);
+  return sentence ? new EvaluationFault({ ...failed.fault, hasSentence: true }) : failed;
 }
 
 export function tooLarge(span: Span, frame: Frame): EvaluationFault {
