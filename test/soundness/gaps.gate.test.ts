@@ -117,6 +117,9 @@ describe.each([undefined, "reference"] as const)("with the engine %s", (engine) 
 
   it.each([
     ["r.sent", "incomplete"],
+    ["<<DOMAIN r, r.sent /\\ TRUE>>", "incomplete"],
+    ["Len(<<r>>) + 1", "incomplete"],
+    ["[all |-> <<r>>]", "holds"],
     ["<<r>> \\o <<>>", "holds"],
   ])("the subscript %s gives %s", async (subscript, status) => {
     const step = "r' = [sent |-> TRUE, paid |-> r.sent]";

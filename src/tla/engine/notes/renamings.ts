@@ -7,11 +7,13 @@ const RENAMING = /^W0221$/;
 const RENAMED =
   /\b(Label|Procedure|Process|variable|Parameter) (\w+)(?: of \w+ \w+)? at line \d+ col \d+ changed to (\w+)/g;
 const TRANSLATION = /BEGIN TRANSLATION.*?END TRANSLATION/s;
+/** A string that is no label itself. */
+const COMPARED_STRING = /(?<=")\w+(?="(?!\s*:[^>]))/g;
 const PROCESS_ID = /\bprocess[\s(]+\w+\s*=\s*"\w+"/g;
 
 /**
- * Removes the warning that PlusCal renames `x` to `x_`, if there are claims, and no claim or string may mean it. If one
- * may, and the author never writes `x_`, the claims are about another algorithm than the written one.
+ * Removes the warning that PlusCal renames `x` to `x_`, if there are claims, and no claim or string may mean it. If a
+ * string has the old name of a label, and the author never writes `x_`, the claims are about another algorithm than the written one.
  */
 export function withoutHarmlessRenamings(warnings: readonly Diagnostic[], spec: Spec): readonly Diagnostic[] {
   const others = warnings.filter(({ code }) => !RENAMING.test(code));
@@ -34,7 +36,10 @@ export function withoutHarmlessRenamings(warnings: readonly Diagnostic[], spec: 
   const meant = renamed.filter(mayBeMeant);
   if (renamed.length > 0 && meant.length === 0) return others;
   const words = new Set(written.flatMap((text) => text.match(/\w+/g) ?? []));
-  const [, , name, renaming] = meant.find(([, , , each = ""]) => !words.has(each)) ?? [];
+  const compared = written.flatMap((text) => text.replace(PROCESS_ID, "").match(COMPARED_STRING) ?? []);
+  const isMissed = ([, subject, old = "", given = ""]: RegExpMatchArray): boolean =>
+    subject === "Label" && compared.includes(old) && !words.has(given);
+  const [, , name, renaming] = meant.find(isMissed) ?? [];
   if (name === undefined) return warnings;
   const reason = `a claim may use \`${name}\`, which the translation of PlusCal has renamed to \`${renaming}\``;
   return warnings.map((each) => (RENAMING.test(each.code) ? asMisreading(each, reason) : each));

@@ -1,7 +1,7 @@
 import { asMisreading, type Diagnostic, joinCode } from "../../../base/diagnostic.js";
 import type { Declaration } from "../../core.js";
 import { childTermsOf } from "../../evaluate/children.js";
-import { is, nativeNameOf, part, type Term } from "../../evaluate/index.js";
+import { is, part, type Term, variableOf } from "../../evaluate/index.js";
 import type { TlaClaim } from "../claims.js";
 import { incompleteSubscript } from "../errors.js";
 import type { Machine } from "../machine.js";
@@ -30,14 +30,11 @@ export function subscriptWarnings(machine: Machine): readonly Diagnostic[] {
 
 /** A subscript such as `r.sent` or `x + y` can stay the same while its variables change. */
 function listWholeVariables(subscript: Term, machine: Machine): readonly Declaration[] {
-  const { spec, evaluator } = machine;
-  const term = evaluator.resolve(subscript);
-  if (is(term, "tuple") || is(term, "record"))
-    return childTermsOf(term).flatMap((each) => listWholeVariables(each, machine));
-  const isPartial =
-    is(term, "apply") || ["+", "-", "*", "%", "\\div", "Len", "Cardinality"].includes(nativeNameOf(term.expr) ?? "");
-  const used = evaluator.uses(term);
-  return isPartial ? [] : spec.variables.filter((variable) => used.has(variable));
+  const term = machine.evaluator.resolve(subscript);
+  const variable = variableOf(term.expr);
+  if (variable !== undefined) return [variable];
+  const isList = is(term, "tuple") || is(term, "record") || (is(term, "native") && term.expr.name === "\\o");
+  return isList ? childTermsOf(term).flatMap((each) => listWholeVariables(each, machine)) : [];
 }
 
 function mayDepend(claim: TlaClaim, missing: readonly Declaration[], machine: Machine): boolean {
