@@ -27,7 +27,7 @@ export class Overrides {
     const library = new Loader(files.root, { findModule: () => undefined }, files);
     const bodies = new Map<Expr, Expr>();
     for (const module of loader.modules) {
-      const namesake = module.isBuiltIn || module.outer ? undefined : recognise(module.syntax);
+      const namesake = module.isBuiltIn || module.outer ? undefined : recognise(module.syntax, files.source);
       if (namesake === undefined) continue;
       const { origin, overridden } = namesake;
       const doubtful = followsTlc ? [] : namesake.doubtful;

@@ -1,4 +1,6 @@
+import { computeCrc32 } from "../../base/crc32.js";
 import { present } from "../../base/present.js";
+import type { Source } from "../../base/source.js";
 import { libraryModule } from "../library/index.js";
 import type * as ast from "../syntax/ast.js";
 import { parseModules } from "../syntax/parse.js";
@@ -17,13 +19,20 @@ interface Published {
   readonly former?: string;
   /** True if users write the same operators with the same parameters, so that any further operator raises a doubt. */
   readonly isCommonplace?: boolean;
+  /** The result of `checksumOfBodies`, if the operators and parameters alone are those of any textbook. */
+  readonly checksum?: number;
 }
 
 const PUBLISHED: ReadonlyMap<string, Published> = new Map(
   Object.entries({
     BagsExt: { oldest: "BagAdd BagRemove FoldBag SumBag ProductBag", overridden: "FoldBag" },
     Bitwise: { oldest: "& shiftR", overridden: "& | ^^ Not shiftR", isCommonplace: true },
-    Combinatorics: { oldest: "factorial choose", overridden: "factorial choose", isCommonplace: true },
+    Combinatorics: {
+      oldest: "factorial choose",
+      overridden: "factorial choose",
+      isCommonplace: true,
+      checksum: 0xae1e47b9,
+    },
     CSV: { oldest: "CSVWrite", overridden: "CSVWrite CSVWriteRecord CSVRead CSVRecords" },
     DyadicRationals: { oldest: "IsDyadicRational Zero One Add Half PrettyPrint", overridden: "Add Half" },
     FiniteSetsExt: {
@@ -82,7 +91,7 @@ export interface Namesake {
  * A module is published if it has the oldest operators of the built-in one, or most of its present ones, with the same
  * parameters, and few others. Returns undefined unless it has the name of a community module with overrides.
  */
-export function recognise(module: ast.Module): Namesake | undefined {
+export function recognise(module: ast.Module, source: Source): Namesake | undefined {
   const name = module.name.text;
   const published = PUBLISHED.get(name);
   if (published === undefined) return undefined;
@@ -99,7 +108,8 @@ export function recognise(module: ast.Module): Namesake | undefined {
 
   const hasOldest = published.oldest.split(" ").every((operator) => same.includes(operator));
   const hasRelease = hasOldest || same.length > builtIn.size / 2;
-  if (hasRelease && others <= (published.isCommonplace ? 0 : same.length / PUBLISHED_PER_OTHER))
+  const hasBodies = published.checksum === undefined || published.checksum === checksumOfBodies(module, source);
+  if (hasRelease && hasBodies && others <= (published.isCommonplace ? 0 : same.length / PUBLISHED_PER_OTHER))
     return { origin: "published", overridden, doubtful: overridden.filter((operator) => !isKnown(operator)) };
 
   const doubtful = overridden.filter(isKnown);
@@ -109,6 +119,13 @@ export function recognise(module: ast.Module): Namesake | undefined {
   return mayBeCopy && doubtful.length > 0
     ? { origin: "unclear", overridden, doubtful }
     : { origin: "own", overridden, doubtful: [] };
+}
+
+function checksumOfBodies({ units }: ast.Module, source: Source): number {
+  const bodies = units.flatMap((unit) =>
+    unit.kind === "operator" || unit.kind === "function" ? source.slice(unit.body.span) : [],
+  );
+  return computeCrc32(new TextEncoder().encode(bodies.join("").replaceAll(/\s/g, "")), 0);
 }
 
 type Parameters = readonly ast.Declaration[];

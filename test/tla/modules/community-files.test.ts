@@ -71,7 +71,6 @@ describe("the file of a community module", () => {
   it.each([
     ["BagsExt", "FoldBag(+, 0, <<2, 1>>) = 4"],
     ["Bitwise", "(6 & 3) = 2 /\\ shiftR(8, 2) = 2"],
-    ["Combinatorics", "factorial[4] = 24 /\\ choose(4, 2) = 6"],
     ["CSV", "TRUE"],
     ["DyadicRationals", "Half(One).den = 2"],
     ["FiniteSetsExt", "SumSet({3, 4}) = 7"],
@@ -149,6 +148,7 @@ Fact == q = 0 /\\ ${fact}`;
     ["is trimmed and extended", "FiniteSetsExt", `${ONLY_FOLD}A == 1\nB == 2`, FOLD, "<<3, 2, 1>>", "<<1, 2, 3>>"],
     ["has renamed parameters", "FiniteSetsExt", `${SETS}kSubset(size, set) == {}`, "kSubset(1, {5})", "{}", "{{5}}"],
     ["has a further operator", "Combinatorics", CHOICES, "choose(4, 2)", "12", "6"],
+    ["has other formulas", "Combinatorics", CHOICES.replace(/\nMine.*/, ""), "choose(4, 2)", "12", "6"],
     ["has another `Not`", "Bitwise", BITS, "(6 & 3)", "0", "2"],
   ])("lets no claim hold if it %s, but `everystep tlc` follows TLC", async (_, name, text, call, written, builtIn) => {
     const { status, gaps } = await checkFact(name, text, `${call} = ${written}`);
@@ -164,6 +164,12 @@ Fact == q = 0 /\\ ${fact}`;
     ["Graphs", "IsStronglyConnected(G) == 5\nNodes(G) == {}", "IsStronglyConnected(0) = 5"],
   ])("lets a claim hold that uses only the user's operators of %s", async (name, text, fact) => {
     expect((await checkFact(name, text, fact)).status).toBe("holds");
+  });
+
+  it("is published with the usual formulas of `Combinatorics`, which would overflow", async () => {
+    const usual = `EXTENDS Naturals\nfactorial[n \\in Nat] == IF n = 0 THEN 1 ELSE n * factorial[n - 1]
+      choose(n, k) == factorial[n] \\div (factorial[k] * factorial[n - k])`;
+    expect((await checkFact("Combinatorics", usual, "choose(30, 2) = 435 /\\ factorial[4] = 24")).status).toBe("holds");
   });
 
   it("is published with the operators that later releases have dropped", async () => {
