@@ -98,7 +98,9 @@ export class Tour {
       const reserve = Math.floor(FOR_SWARMS.share * length);
       yield* this.#follow(paths.plan(length), () => this.steps >= steps + length - reserve || isLate());
       const ofSwarms = swarms.plan(Math.max(end - this.steps, swarms.leastSteps));
-      yield* this.#follow(ofSwarms, () => this.steps >= end || isLate());
+      // Each action has to be the goal of a path, however many there are.
+      const last = Math.max(end, this.steps + swarms.leastSteps / 2);
+      yield* this.#follow(ofSwarms, () => this.steps >= last || isSpent());
       if (!isFilled || isSpent() || this.steps === steps) return;
     }
   }
