@@ -67,6 +67,7 @@ export async function check(model: Outline, given: InternalOptions = {}): Promis
   const runs = new RandomRuns(agenda);
   const rarity = new RarityTask(agenda);
   const ofFirst = optionsOfFirst(model, options);
+  // `searchClaims` is a generator: it starts with the first turn in `agenda.run`.
   const first = new FirstSearch(agenda, searchClaims(model, { stepsPerTurn: "rising", ...ofFirst }));
   const searched = await agenda.run(listTasks(agenda, first, attempts, runs, rarity));
   await agenda.prepareReport(searched);

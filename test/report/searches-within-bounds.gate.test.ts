@@ -118,7 +118,7 @@ describe("a model with bounds on events", () => {
     const model = present(compile(`${SPEC}model m { bounded events 0  holds Behind }`, { model: "m" }).model);
     const result = await check(model);
     expect(listUnmet(result, present(model.chosen))).toEqual([]);
-    expect(listRemarks("finding", result)).toMatchObject([{ name: "Try" }, { name: "Hear" }]);
+    expect(listRemarks("finding", result)).toMatchObject([{ details: { name: "Try" } }, { details: { name: "Hear" } }]);
   });
 
   it.each([

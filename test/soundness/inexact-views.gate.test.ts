@@ -124,7 +124,7 @@ describe("the command", () => {
   it.each([
     ["check", SMALL, 3],
     ["check", SMALL + accepting("Small"), 0],
-    ["test", `${SMALL}\n\\* @everystep holds Small`, 1],
+    ["test", `${SMALL}\n\\* @everystep holds Small`, 3],
     ["test", `${SMALL}${accepting("Small")}\\* @everystep states 3`, 0],
     ["test", SAFE + accepting("Safe"), 1],
     ["test", `${SAFE}\n\\* @everystep fails Safe in 3 steps`, 0],

@@ -20,7 +20,7 @@ export function moduleOf(body: string, config = "", countsWitnesses = false): Ou
 export function notesIn(result: CheckResult, { source }: Outline): readonly string[] {
   const { notes } = byGroup(result);
   return notes
-    .filter(({ code }) => code === "branch never taken")
+    .filter(({ code }) => code === "branch never taken" || code === "idle part")
     .map(({ span, message }) => `${source.lineOf(span.start)}: ${message}`);
 }
 

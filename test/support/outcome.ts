@@ -9,7 +9,9 @@ export function specOf(declarations: string): string {
 
 /** Returns the kind of the first error, such as `range error`, or else the status of the claim `I`. */
 export async function outcomeOf(declarations: string, engine?: CheckOptions["engine"]): Promise<string | undefined> {
-  const { faults, claims } = await check(modelOf(specOf(declarations)), { engine, continue: true });
+  // These tests are about the meaning of a formula, also if it has an operator without effect.
+  const model = { ...modelOf(specOf(declarations)), misreadings: [] };
+  const { faults, claims } = await check(model, { engine, continue: true });
   const [first] = faults;
   return first === undefined ? claims.find(({ name }) => name === "I")?.status : `${first.fault.kind} error`;
 }

@@ -143,7 +143,7 @@ function trustsView(result: CheckResult): boolean {
 }
 
 function toEarlierSearch({ name, result, isFinal }: Entry): EarlierSearch {
-  return { name, result: result, standstill: result.standstill, isFinal };
+  return { name, result, standstill: result.standstill, isFinal };
 }
 
 function withoutLog(from: Checkpoint): Checkpoint {

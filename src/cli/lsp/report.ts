@@ -62,7 +62,7 @@ export function reportOf(
     text: textOf(result, hasPassed, warnings),
     diagnostics: [...report.faults(), ...report.claims(), ...mismatches, ...report.remarks()],
     document: JSON.parse(formatJson(result, model.source, undefined, warnings)),
-    ...(!isCancelled && { result: result }),
+    ...(!isCancelled && { result }),
     trace: firstTrace(result, model),
     spec,
   };

@@ -54,7 +54,7 @@ export async function checkRun(file: string, given: CheckCommand & { readonly ru
   if (isFigureFormat(format)) hasRightColumns = printFigure(firstTraceOf(result), format, command, () => model);
   else if (format === "html") writeOut(await formatHtml(file, compilation, command, result));
   else printReport(formatResult(result, source, format, options));
-  if (out !== undefined) saveRun(out, { result: result, source, ...filesOf(compilation) });
+  if (out !== undefined) saveRun(out, { result, source, ...filesOf(compilation) });
   if (!hasRightColumns) return status.wrong;
   if (result.run?.misfit === undefined) return status.holds;
   return result.cut === undefined ? status.fails : status.incomplete;

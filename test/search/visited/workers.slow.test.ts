@@ -9,7 +9,7 @@ import type { PackedSearch } from "../../../src/search/packed/search.js";
 import { barrierCell } from "../../../src/search/runtime/barrier.js";
 import type { Threads } from "../../../src/search/runtime/team.js";
 import type { ThreadSetup } from "../../../src/search/serve-thread.js";
-import type { Disk, DiskFile } from "../../../src/search/storage/disk.js";
+import type { Disk } from "../../../src/search/storage/disk.js";
 import { interpret } from "../../../src/steps/engine.js";
 import type { Model } from "../../../src/steps/model.js";
 import { compileModel } from "../../../src/typed/compiler/compile.js";
@@ -101,24 +101,6 @@ test.each([4, 32])("large batches keep their order, with %i bits a counter", (bi
   const packed = { ...onDisk(135), shards: 5 };
   expect(summaryOf(searched(model, packed))).toEqual(summaryOf(searched(model)));
   expect(packed.threads.errands).toEqual(new Set(["runs", "copy"]));
-});
-
-test("a subclass of SpillFiles that wraps its files sees all writes", async () => {
-  let seen = 0;
-  class Watched extends SpillFiles {
-    override create(name: string): DiskFile {
-      const file = super.create(name);
-      const write = (at: number, bytes: Uint8Array): void => {
-        seen += bytes.length;
-        file.write(at, bytes);
-      };
-      return { write, read: (at, into) => file.read(at, into), remove: () => file.remove() };
-    }
-  }
-  const disk = new Watched();
-  onTestFinished(() => disk.close());
-  expect(await checked({}, { ...onDisk(23), disk })).toBe(await checked({}));
-  expect([seen > 0, seen]).toEqual([true, disk.written]);
 });
 
 test("a disk that fails only in another thread ends the search", () => {

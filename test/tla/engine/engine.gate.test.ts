@@ -279,7 +279,7 @@ Sym == Permutations(P)`;
 
   test("a search that the module ends is incomplete", async () => {
     const result = await run(counting(String.raw`x' = x + 1 /\ TLCSet("exit", x = 3)`, ""), INIT_NEXT);
-    expect(result).toMatchObject({ status: "incomplete", cut: { kind: "interrupted" } });
+    expect(result).toMatchObject({ status: "incomplete", cut: { kind: "exit" } });
   });
 
   test("a key that is not supported is an error with its name", async () => {
