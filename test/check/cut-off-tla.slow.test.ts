@@ -239,7 +239,7 @@ Next == /\\ a + b + c < 99 /\\ (a + b + c = 98 => Once)
     expect([status, lines]).toEqual(["holds", ['"late"']]);
   });
 
-  it("announces no failure that a view hides from the search", async () => {
+  it("gives no verdict if a view hides a failure from a long search", async () => {
     const body = `VARIABLES a, b, hidden
 Init == a = 0 /\\ b = 0 /\\ hidden = 0
 Next == \\/ a < 400 /\\ a' = a + 1 /\\ UNCHANGED <<b, hidden>>
@@ -250,7 +250,8 @@ Low == hidden < 5`;
     const statuses: string[] = [];
     const onInterim = ({ status }: CheckResult) => statuses.push(status);
     const result = await checkThenWalk(tlaModel(body, "VIEW View INVARIANT Low"), { engine: "reference", onInterim });
-    expect([...statuses, result.status]).toEqual(["incomplete", "holds"]);
+    expect([...statuses, result.status]).toEqual(["incomplete", "incomplete"]);
+    expect(result.gaps).toMatchObject([{ code: "view assumed" }]);
   });
 
   it("does not come in a deep search of small states", async () => {

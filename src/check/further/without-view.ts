@@ -38,7 +38,7 @@ export async function searchWithoutView(
   const unviewed = present(language.evaluating?.apart(model));
   const beside = { options, clock, size: first, activity: "searching without the view" };
   const checkWhileSmall: Check = (each, own) =>
-    checkClaims(each, own, async (paused) => endIfStatesGrow(paused, first));
+    checkClaims(each, own, async (paused) => endIfStatesGrow(paused, first, options));
   const found = await searchBeside(checkWhileSmall, unviewed, beside, {
     searchName: "without view",
     why: options.why,
@@ -59,10 +59,14 @@ export async function searchWithoutView(
 
 /**
  * The states of a hidden log that gains an element with each step would take quadratic time and memory. After a
- * failure, there is less to gain, so the search ends after as many states as it otherwise gets levels.
+ * failure, only `--continue` needs the other verdicts. Without it, the limit counts states in place of levels.
  */
-function endIfStatesGrow({ counts, findGrowth, result }: PausedSearch, first: CheckResult): CheckResult | undefined {
-  const spent = first.status === "fails" ? counts.states : counts.depth - first.counts.depth;
+function endIfStatesGrow(
+  { counts, findGrowth, result }: PausedSearch,
+  first: CheckResult,
+  options: InternalOptions,
+): CheckResult | undefined {
+  const spent = first.status === "fails" && !options.continue ? counts.states : counts.depth - first.counts.depth;
   if (spent < SPARE_DEPTH) return undefined;
   const isGrowing = listRemarks("note", { remarks: findGrowth() }).some(({ details }) => details?.gainsElements);
   return isGrowing ? { ...result(), cut: { kind: "max-states", limit: counts.states } } : undefined;
