@@ -1,4 +1,5 @@
 import { isRefinement } from "../base/claims.js";
+import { isUntraced } from "../check/outcome/untraced.js";
 import type { CrashEdit } from "../engine/crash-caveat.js";
 import type { History } from "../engine/history.js";
 import type { Remark } from "../engine/remark.js";
@@ -77,7 +78,7 @@ export function listTraces(
   const others = result.claims.filter((claim) => !isWalk(claim));
   return [
     ...result.faults
-      .filter(({ trace }) => trace.states.length > 0)
+      .filter((fault) => !isUntraced(fault))
       .map((fault) => ({
         title: formatFaultTitle(fault),
         trace: fault.trace,

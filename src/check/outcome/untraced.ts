@@ -1,5 +1,5 @@
 import type { Engine } from "../../engine/engine.js";
-import type { CheckResult } from "../../engine/result.js";
+import type { CheckResult, FaultResult } from "../../engine/result.js";
 
 /*
  * A trace can take far more time and memory than the search that has found it. So each search announces its failures
@@ -23,4 +23,9 @@ export function announce<S>(engine: Engine<S>, found: Untraced | undefined): voi
 /** Returns the `onDecided` of a search whose failures count, but whose end is not that of the check. */
 export function onlyFailures(onDecided: ((found?: Untraced) => void) | undefined): typeof onDecided {
   return onDecided && ((found) => found && onDecided(found));
+}
+
+/** False also for an error in `Init` or in a postcondition, whose trace is described and has no state. */
+export function isUntraced({ trace }: FaultResult): boolean {
+  return trace.variables.length === 0 && trace.states.length === 0 && trace.language === undefined;
 }
