@@ -78,14 +78,17 @@ function describeOutcome({ exact, cut, status, counts }: CheckResult): string {
   return status === "fails" ? "has found a violation" : `was cut off after ${states}, and has found no violation`;
 }
 
-/** Postconditions are about the first search. */
-function withVerdictsOf(found: CheckResult, { counts, postconditions, faults: ofFirst, rejection }: CheckResult) {
+/** Postconditions are about the first search, as are the counts and what they depend on. */
+function withVerdictsOf(found: CheckResult, first: CheckResult) {
+  const { counts, engine, reduction, postconditions, faults: ofFirst, rejection } = first;
   const faults = postconditions === undefined || found.faults.length > 0 ? found.faults : ofFirst;
   const status = faults.length > 0 ? "fails" : found.status;
   return {
     ...found,
     status,
     counts,
+    engine,
+    ...(reduction && { reduction }),
     faults,
     ...(postconditions && { postconditions }),
     ...(rejection && { rejection }),
