@@ -1,6 +1,7 @@
 import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { missingFacts, verdictOf } from "../../stored/facts.js";
 import { here, read } from "../../stored/stored.js";
 import { expectEnded, LONG_LEASE, resultOf, Site } from "./processes.js";
 import { isMissing, startQueue } from "./servers.js";
@@ -31,7 +32,7 @@ it.skipIf(isMissing("queue"))("a check and its worker finish the store of 182b76
   const { args, end } = read(join(release, "stores/symmetric_int.json"));
   const worker = site.worker(LONG_LEASE);
   const check = site.check(join(release, "specs", args[0]), ...args.slice(1), "--continue");
-  expect(await resultOf(check, 1)).toMatchObject(end);
+  expect(missingFacts(verdictOf(end), await resultOf(check, 1))).toEqual([]);
   expect(check.stderr).toContain("Attached to the search");
   await expectEnded([worker]);
 });

@@ -109,7 +109,8 @@ describe("values", () => {
     ["1\n2", 'CSVRecords("d") = 2 /\\ CSVRecords("none") = 0'],
   ])("%j: %s", async (text, formula) => {
     put("d", text);
-    expect(await assume(formula)).toBe("holds");
+    // A false assumption is an error. A true one about a changed number has no verdict.
+    expect(await assume(formula)).toBe(text.includes("4294967297") ? "incomplete" : "holds");
   });
 
   test.each([

@@ -26,10 +26,17 @@ async function outcomeOf(files: RandomModel, engine: "reference" | "generated"):
   const options = { name: "M.tla", config: present(file("M.cfg")), findModule: (name: string) => file(`${name}.tla`) };
   const { model, diagnostics } = compileTla(present(files["M.tla"]), options);
   if (model === undefined) return { status: `refused: ${diagnostics[0]?.message}`, claims: [] };
-  const { status, faults, counts, claims, engine: used } = await check(model, { engine, continue: true });
+  const { faults, counts, claims, gaps, engine: used } = await check(model, { engine, continue: true });
   expect(used.name).toBe(engine);
   if (faults.length > 0) return { status: `${faults[0]?.fault.kind} error`, claims: [] };
-  const violated = claims.filter((claim) => claim.kind !== "deadlock" && claim.status !== "holds");
+  // Some random modules have no fair behaviour. Nothing violates their liveness, but it gets no verdict.
+  const vacuous = gaps?.find(({ code }) => code === "no fair behaviour")?.claims ?? [];
+  const open = claims.filter(
+    ({ name, status }) => status !== "holds" && !(status === "undecided" && vacuous.includes(name)),
+  );
+  const violated = open.filter(({ kind }) => kind !== "deadlock");
+  const isUndecided = open.some(({ status }) => status !== "not selected");
+  const status = open.some((claim) => claim.status === "fails") ? "fails" : isUndecided ? "incomplete" : "holds";
   return { status, states: Number(counts.states), claims: violated.map(({ name }) => name) };
 }
 

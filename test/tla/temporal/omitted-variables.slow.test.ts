@@ -90,8 +90,9 @@ test("the verdict stays, and the repair of the finding shows the violation", asy
   const result = await check(served({ fair: "WF_vars(Ask)" }));
   expect(result.status).toBe("holds");
   expect(listRemarks("finding", result).map(({ message }) => message)).toEqual([
-    expect.stringMatching(/^`Ask` gives `s'` no value.*`\/\\ UNCHANGED s`/),
+    expect.stringMatching(/^`Ask` gives `s'` no value.*a subscript without `s`, such as `r`/),
   ]);
+  expect((await check(served({ fair: "WF_r(Ask)" }))).status).toBe("fails");
   expect(byGroup(await check(served({ fair: "WF_vars(Ask /\\ UNCHANGED s)" })))).toMatchObject({
     status: "fails",
     findings: [],
