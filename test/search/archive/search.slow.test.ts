@@ -15,7 +15,7 @@ import { seeded } from "../../support/mutations.js";
 import { Shelf } from "../../support/shelf.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { symmetricSpec } from "../../support/symmetric.js";
-import { comparable, modelOf } from "../../tla/packed/modules.js";
+import { comparable, modelOf, TRUSTED_VIEW } from "../../tla/packed/modules.js";
 import { RANDOM_CONFIG, randomUpdates } from "../../tla/packed/random-updates.js";
 import { checkArchived, POST, POST_CONFIG, WORDS } from "./archived.js";
 
@@ -62,8 +62,11 @@ test.each(kinds)("%i random %s keep their results", { timeout: 360_000 * TIMES }
 
 describe.each([
   ["a bag", () => modelOf(POST, `${POST_CONFIG} ACTION_CONSTRAINT Calm`)],
-  ["a view", () => modelOf(POST, `${POST_CONFIG} VIEW Seen`)],
-  ["a view and symmetry", () => modelOf(POST, `${POST_CONFIG} VIEW Seen SYMMETRY Perms ACTION_CONSTRAINT Calm`)],
+  ["a view", () => modelOf(POST, `${POST_CONFIG} VIEW Seen`, TRUSTED_VIEW)],
+  [
+    "a view and symmetry",
+    () => modelOf(POST, `${POST_CONFIG} VIEW Seen SYMMETRY Perms ACTION_CONSTRAINT Calm`, TRUSTED_VIEW),
+  ],
   ["sequences and sets of .steps", () => present(steps(WORDS))],
 ])("a model with %s", (_, model: () => Outline) => {
   const options = { continue: true };

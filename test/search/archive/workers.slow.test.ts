@@ -7,11 +7,11 @@ import { archiveKinds } from "../../../src/search/packed/worker/archive-errands.
 import { compile } from "../../../src/steps/compile.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { ReadyThreads } from "../../support/threads.js";
-import { comparable, modelOf } from "../../tla/packed/modules.js";
+import { comparable, modelOf, TRUSTED_VIEW } from "../../tla/packed/modules.js";
 import { checkArchived, POST, POST_CONFIG, WORDS } from "./archived.js";
 
 test.each([
-  ["TLA+", () => modelOf(POST, `${POST_CONFIG} VIEW Seen`)],
+  ["TLA+", () => modelOf(POST, `${POST_CONFIG} VIEW Seen`, TRUSTED_VIEW)],
   [".steps", () => present(compile(WORDS, { name: "words.steps" }).model)],
 ])("two workers that drop their values give the result of one: %s", async (_, model) => {
   const threads = new ReadyThreads();
@@ -39,7 +39,7 @@ const SWELLING = `VARIABLES x, f
   Rare == x # <<5, 5, 1, 2>>`;
 
 test.each([
-  ["TLA+", () => modelOf(POST, `${POST_CONFIG} VIEW Seen`), 3],
+  ["TLA+", () => modelOf(POST, `${POST_CONFIG} VIEW Seen`, TRUSTED_VIEW), 3],
   ["states that swell", () => modelOf(SWELLING, "INVARIANT Rare"), 2],
   [".steps", () => present(compile(WORDS, { name: "words.steps" }).model), 3],
 ])("three workers share the work on an archive: %s", async (_, model, first) => {
@@ -63,7 +63,7 @@ test("three workers that enlarge the table of values find each value again", asy
 });
 
 test("TLA+ resumes with the workers that it is given, not with those of its checkpoint", async () => {
-  const model = () => modelOf(POST, `${POST_CONFIG} VIEW Seen SYMMETRY Perms`);
+  const model = () => modelOf(POST, `${POST_CONFIG} VIEW Seen SYMMETRY Perms`, TRUSTED_VIEW);
   let saved: Saved | undefined;
   const keep = ({ head, pieces }: Snapshot): void => {
     saved = { head: structuredClone(head), bytes: Buffer.concat([...pieces()]) };

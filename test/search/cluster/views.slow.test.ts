@@ -4,7 +4,7 @@ import { type ClusterSetup, checkOnLocalCluster } from "../../support/local-clus
 import { seeded } from "../../support/mutations.js";
 import { checkLocally, expectSameOnCluster } from "../../support/same-on-cluster.js";
 import { useSmallBatches } from "../../support/small-batches.js";
-import { LAMPS, modelOf, statuses } from "../../tla/packed/modules.js";
+import { LAMPS, modelOf, statuses, TRUSTED_VIEW } from "../../tla/packed/modules.js";
 
 useSmallBatches();
 
@@ -80,6 +80,7 @@ Seen == shown
 Least == At \\in {${levels.flat()}}
 Early == At # ${last}`,
     "VIEW Seen INVARIANTS Least Early",
+    TRUSTED_VIEW,
   );
   for (const setup of setups(seed)) {
     const result = await checkOnLocalCluster(() => model, { continue: true }, setup);

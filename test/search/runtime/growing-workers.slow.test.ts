@@ -8,7 +8,7 @@ import { threadPrices } from "../../../src/search/runtime/team-growth.js";
 import type { ThreadSetup } from "../../../src/search/serve-thread.js";
 import { compile } from "../../../src/steps/compile.js";
 import { ReadyThreads } from "../../support/threads.js";
-import { comparable, modelOf } from "../../tla/packed/modules.js";
+import { comparable, modelOf, TRUSTED_VIEW } from "../../tla/packed/modules.js";
 import { checkArchived, POST, POST_CONFIG, WORDS } from "../archive/archived.js";
 
 const MIB = 2 ** 20;
@@ -102,7 +102,7 @@ test("a narrow search keeps no memory for all its workers", async () => {
 });
 
 test.each([
-  ["TLA+", () => modelOf(POST, `${POST_CONFIG} VIEW Seen`)],
+  ["TLA+", () => modelOf(POST, `${POST_CONFIG} VIEW Seen`, TRUSTED_VIEW)],
   [".steps", () => present(compile(WORDS, { name: "words.steps" }).model)],
 ])("threads join one by one, although values are dropped while they wait: %s", async (_, model) => {
   const threads = new LateThreads();

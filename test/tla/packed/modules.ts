@@ -23,6 +23,9 @@ export function modelOf(body: string, config: string, options: Partial<CompileTl
   return model;
 }
 
+/** The rules of `everystep tlc`: the search under a view decides, and none without it follows. */
+export const TRUSTED_VIEW = { staysInConstraints: true };
+
 /** A result without what depends on the engine or the machine. */
 export function comparable(result: CheckResult): unknown {
   const remarks = result.remarks.filter((each) => subjectOf(each) !== "interpreter");
