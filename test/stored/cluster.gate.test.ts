@@ -51,9 +51,7 @@ test.each([
   const setup = { partitions: run.partitions, store, folder: `${run.id}/`, onLevel: (at: number) => levels.push(at) };
   const result = await checkOnLocalCluster(() => model, { continue: true }, setup);
   const { end } = JSON.parse(readFileSync(join(root, `test/stored/${release}/stores/${name}.json`), "utf8"));
-  // Their views are not exact, so the claims without a violation have no verdict.
-  const open = name.startsWith("view") ? [0, 1].map((at) => `.claims.${at}.status: was "holds", is "undecided"`) : [];
-  expect([levels[0], missingFacts(end, result)]).toEqual([6, open]);
+  expect([levels[0], missingFacts(end, result)]).toEqual([6, []]);
 });
 
 test("a check attaches to a TLA+ search of 9f7f34f, unless it has translated an algorithm anew", async () => {

@@ -13,7 +13,8 @@ const PROCESS_ID = /\bprocess[\s(]+\w+\s*=\s*"\w+"/g;
 
 /**
  * Removes the warning that PlusCal renames `x` to `x_`, if there are claims, and no claim or string may mean it. If a
- * string has the old name of a label, and the author never writes `x_`, the claims are about another algorithm than the written one.
+ * string has the old name of a label, and the author never writes `x_`, the claims are about another
+ * algorithm than the written one.
  */
 export function withoutHarmlessRenamings(warnings: readonly Diagnostic[], spec: Spec): readonly Diagnostic[] {
   const others = warnings.filter(({ code }) => !RENAMING.test(code));

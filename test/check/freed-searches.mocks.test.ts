@@ -1,4 +1,4 @@
-import { setImmediate } from "node:timers/promises";
+import { setTimeout } from "node:timers/promises";
 import { afterEach, expect, it } from "vitest";
 import { checkClaims } from "../../src/check/check-claims.js";
 import { ReferenceSearch } from "../../src/check/reference-search.js";
@@ -22,9 +22,14 @@ it("a search is freed before its restart", async () => {
   };
   const isFreed: boolean[] = [];
   const reclaimMemory = async (): Promise<void> => {
-    await setImmediate();
-    collectGarbage();
-    isFreed.push(discarded?.deref() === undefined);
+    // V8 holds an object for as long as it optimises one of its methods in the background.
+    let isGone = false;
+    for (let tries = 0; tries < 100 && !isGone; tries++) {
+      await setTimeout(tries);
+      collectGarbage();
+      isGone = discarded?.deref() === undefined;
+    }
+    isFreed.push(isGone);
   };
   const model = modelOf("spec Ring  var n: 0..199 = 0  action Up { n := (n + 1) mod 200 }");
   const { status } = await checkClaims(model, { engine: "reference", reclaimMemory });
