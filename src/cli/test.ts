@@ -19,6 +19,7 @@ import { checkWithin } from "../node/check-within.js";
 import { type FileCompilation, inputsOf, type SpecOptions } from "../node/compile-file.js";
 import { CANNOT_WRITE, CallError, cannotWrite } from "../node/errors.js";
 import { isStandardOutput, pathInCheckout, refuseEmptyPath, writeOutput } from "../node/files.js";
+import { reclaimMemory } from "../node/heap-watch.js";
 import { type Output, refuseOutput } from "../node/outputs.js";
 import {
   checkResources,
@@ -435,6 +436,8 @@ async function runSearch(
 async function checkWithRetry(model: Outline, options: InternalOptions, command: TestCommand): Promise<CheckResult> {
   const first = await checkWithin(model, { ...options, supervisor }, command);
   const memory = memoryForRetry(first, command);
+  // Otherwise the next search would begin with full memory.
+  if (first.cut?.kind === "memory") await reclaimMemory(first.cut.limit);
   return memory === undefined ? first : checkWithin(model, { ...options, supervisor }, { ...command, memory });
 }
 
