@@ -13,7 +13,7 @@ import type { Plan, Reply } from "./planner.js";
  * al., "Swarm Testing", 2012.
  *
  * Even a walk of `Renew` and `Tick` mostly lets the lease expire. So a path has a *goal*: a call that changes the
- * state, or one that does not. It takes a shortest way to that goal again and again, with its other actions between.
+ * state, or one that does not. It repeatedly takes a shortest way to that goal, with its other actions between.
  * Each action is first the goal of a path without others.
  *
  * Often another call shows the count, as a login does after five bad passwords. So a path ends with *probes*: calls of
