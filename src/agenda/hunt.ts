@@ -63,9 +63,10 @@ export async function hunt(model: Outline, given: InternalOptions): Promise<Chec
   }
   const head = { ...headOf(languageOf(model).engine(model, [])), ...(model.pluscal && { pluscal: model.pluscal }) };
   const open = { ...undecidedResult(model, given.claims, { kind: "interrupted" }, clock.elapsed()), ...head };
-  if (!facts.hasFailure) return { ...open, isHunt: true, cut };
+  const seed = (given.seed ?? 0) >>> 0;
+  if (!facts.hasFailure) return { ...open, isHunt: true, seed, cut };
   const { status, claims, faults, remarks } = agenda.conclude(open);
-  return { ...open, isHunt: true, cut: undefined, status, claims, faults, remarks };
+  return { ...open, isHunt: true, seed, cut: undefined, status, claims, faults, remarks };
 }
 
 /** The searches within bounds hardly depend on a seed, so only the first worker has them. */

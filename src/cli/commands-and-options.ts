@@ -146,6 +146,7 @@ function check(): Command {
     .option("--no-symmetry", "visit every state, without symmetry reduction")
     .option("--reduce", "visit fewer states, with the same verdicts")
     .option("--hunt", "only look for a bug, in a model that is too large to check")
+    .option("--seed <n>", "seek bugs with this seed (default: 0; a hunt draws one)", parseSeed)
     .addOption(
       new Option("--bounded [bounds]", "search within rising bounds, messages=3 or events=7,late=0")
         .argParser(parseBounds)
@@ -154,7 +155,8 @@ function check(): Command {
     .addOption(
       new Option("--run <name>", "follow this `run` of the spec in place of a search")
         .argParser(normalizeName)
-        .conflicts(["claim", "maxDepth", "bounded", "why", "profile", "checkpoint", "resume", "cluster", "store"]),
+        .conflicts(["claim", "maxDepth", "bounded", "why", "profile", "seed"])
+        .conflicts(["checkpoint", "resume", "cluster", "store"]),
     )
     .option("--why", "show where the failure became unavoidable")
     .addOption(formatOption())

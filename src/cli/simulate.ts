@@ -17,7 +17,7 @@ import { acceptColumns, type ColumnOptions, printFigure } from "./figures.js";
 import { onSlowdown } from "./progress.js";
 import { Interrupt } from "./supervisor/interrupt.js";
 import { sendFailures } from "./supervisor/supervision.js";
-import { send, termination } from "./supervisor/supervisor-messages.js";
+import { drawSeed, send, termination } from "./supervisor/supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 
 export interface SimulateCommand extends SpecOptions, TraceDisplay, ColumnOptions {
@@ -44,7 +44,7 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
   }
   const { runs, steps, engine, claim: claims, time: seconds, format } = command;
   checkResources(engine, command);
-  const seed = command.seed ?? Math.floor(Math.random() * 2 ** 32);
+  const seed = command.seed ?? drawSeed();
   const mix = command.mix ?? command.seed === undefined;
   limitAssumptions(path, seconds);
   const { model, diagnostics } = await loadFile(path, { ...command, claims, simulationSeed: seed }, format);

@@ -7,6 +7,8 @@ import { languageOfFile } from "../engine/language.js";
 const DROPPED = [
   // Limits: the advice leads beyond them.
   ...["--max-states", "--max-depth", "--time", "--bounded", "--hunt"],
+  // A seed means something else in each command.
+  "--seed",
   // The form of the report, and files that would be overwritten.
   ...["--format", "--column", "--why", "--progress", "--profile", "--out", "--smt", "--junit", "--run"],
   // A checkpoint or a store belongs to one search.

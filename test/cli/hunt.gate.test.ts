@@ -44,6 +44,9 @@ Even == x % 2 = 0
 const files = {
   ...clock("x' = x + 1", "VIEW Parity"),
   "small.steps": "spec S  var x: 0..2 = 0  action Up { x := (x + 1) mod 3 }  property Never: eventually x == 3",
+  "wide.steps": `spec S  var x: 0..999 = 0  var y: 0..999 = 0  var z: 0..999 = 0  var n: 0..9 = 0
+    action Put(v in 0..999) { when n < 9  z := y  y := x  x := v  n := n + 1 }
+    invariant Short: n < 5 or x mod 7 == 0 or y mod 7 != 3 or z mod 7 != 5  done when n == 9`,
   "endless.steps": "spec S  var x: 0.. = 0  action Up { x := x + 1 }  invariant Natural: x >= 0",
   "bounded.steps": `spec S  const Top = 3  var x: 0.. = 0  action Up { x := x + 1 }  invariant Low: x < Top
     model few with Top = 9 { bounded numbers 2 }`,
@@ -55,7 +58,7 @@ beforeEach(() => {
 });
 
 const hunt = (line: string, folder = cwd) =>
-  everystep(["check", "--hunt", "--workers", "1", ...line.split(" ")], { cwd: folder });
+  everystep(["check", "--hunt", "--workers", "1", "--seed", "0", ...line.split(" ")], { cwd: folder });
 
 describe("check --hunt", () => {
   it("finds a deep bug, and the same trace each time", () => {
@@ -66,6 +69,16 @@ describe("check --hunt", () => {
     expect(one.claims[1]).toMatchObject({ name: "Agreement", finder: "the search by rarity" });
     expect(other).toEqual(one);
     expect(violations("check", one)).toEqual([]);
+  });
+
+  it("draws a seed, with which it repeats", () => {
+    const line = ["check", "--hunt", "--workers", "1", "--format", "json", "wide.steps"];
+    const run = (...more: string[]) => ({ ...JSON.parse(everystep([...line, ...more], { cwd }).stdout), seconds: 0 });
+    const [one, other] = [run(), run()];
+    expect([one.status, other.status]).toEqual(["fails", "fails"]);
+    expect(other.seed).not.toBe(one.seed);
+    expect(run("--seed", `${one.seed}`)).toEqual(one);
+    expect(run("--seed", "1").claims).not.toEqual(run("--seed", "2").claims);
   });
 
   it("ends all workers at a find", () => {
@@ -79,12 +92,13 @@ describe("check --hunt", () => {
     const verdict = `Incomplete: the hunt found no violation, and has nothing left to try.
 That means nothing: a hunt skips states, and checks no liveness.
 `;
-    expect(stdout).toBe(`S
+    expect(stdout.replace(/took .*,/, "took TIME,")).toBe(`S
 
 Claims
   ? undecided: no deadlock, Never
 
-${verdict}Next: Check the model without \`--hunt\`. Only that gives a verdict.
+${verdict}The hunt took TIME, with --seed 0.
+Next: Check the model without \`--hunt\`. Only that gives a verdict.
 `);
     expect(status).toBe(3);
     expect(everystep(["trace", "small.run"], { cwd }).stdout).toContain(verdict);

@@ -6,6 +6,7 @@ import { switchVariables } from "../../base/shortcuts.js";
 import type { InternalOptions } from "../../check/options.js";
 import { shortestFailureIn } from "../../check/outcome/trace.js";
 import type { Untraced } from "../../check/outcome/untraced.js";
+import { mix } from "../../engine/draws.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import { cloneableInputOf } from "../compile-file.js";
@@ -21,7 +22,7 @@ export interface HuntJob {
 
 /** @param script that of thread.ts. The thread of a search has no compiler. */
 export async function huntInThreads(model: Outline, options: InternalOptions, script: URL): Promise<CheckResult> {
-  const { claims, engine, maxDepth, memory, signal, workers = 1 } = options;
+  const { claims, engine, maxDepth, memory, seed = 0, signal, workers = 1 } = options;
   const ending = new AbortController();
   const finds: CheckResult[] = [];
   let untraced: Untraced | undefined;
@@ -30,7 +31,7 @@ export async function huntInThreads(model: Outline, options: InternalOptions, sc
     const workerData: HuntJob = {
       input: cloneableInputOf(model),
       checksDeadlock: !model.isDeadlockAllowed,
-      options: { claims, engine, maxDepth, memory, seed: index + 1 },
+      options: { claims, engine, maxDepth, memory, seed: mix(seed, index) >>> 0 },
     };
     const resourceLimits = { stackSizeMb: (2 * MAX_STACK_ROOM) / 2 ** 20 };
     const settings = { workerData, env: switchVariables(), execArgv: [], resourceLimits };

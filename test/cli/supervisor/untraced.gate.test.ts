@@ -79,9 +79,9 @@ describe.each([
     ["assert.steps", "Fails: an assertion in a step."],
     ["property.steps", "Fails: P."],
     ["possible.steps", "Fails: P."],
-    ["invariant.steps --hunt", "Fails: I."],
+    ["invariant.steps --hunt --seed 0", "Fails: I."],
     ["M.tla --max-states 101000", "Fails: Young."],
-    ["double.steps --hunt", "Fails: Young."],
+    ["double.steps --hunt --seed 0", "Fails: Young."],
   ])("`check %s` fails", (line, verdict) => {
     const { status, stdout } = stopped(`check ${line}`);
     expect([status, stdout]).toEqual([1, expect.stringContaining(verdict)]);
