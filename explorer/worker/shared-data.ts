@@ -1,9 +1,8 @@
+import { CallError } from "../../src/base/call-error.js";
+import { causeOf } from "../../src/base/cause.js";
 import { formatDataNames } from "../../src/report/sharing/data-names.js";
 import { statusWithWholePaths } from "../../src/report/sharing/short-paths.js";
 import { checkSpec } from "./check.js";
-
-/** The end of the message of E1441 for a module without data. */
-const NO_DATA = "is not available here";
 
 /**
  * Checks a spec that may come from a link or a page.
@@ -12,16 +11,16 @@ const NO_DATA = "is not available here";
  */
 export const checkSharedSpec: typeof checkSpec = async (request, context) => {
   const { missingData } = request.spec;
-  const refuseMissingData = (message: string): void => {
-    if (missingData === undefined || !message.includes(NO_DATA)) return;
+  const refuseMissingData = (error: object): void => {
+    if (missingData === undefined || causeOf(error) !== "no host") return;
     const advice = "Ask the sender for a link or page with the data.";
     throw new Error(`The spec was shared without ${formatDataNames(missingData)}. ${advice}`);
   };
   const report = await checkSpec(request, context).catch((error: unknown) => {
-    refuseMissingData(String(error));
+    if (error instanceof CallError) refuseMissingData(error.diagnostic);
     throw error;
   });
-  for (const { message } of report.errors ?? []) refuseMissingData(message);
+  for (const error of report.errors ?? []) refuseMissingData(error);
   const original = statusWithWholePaths(request.spec);
   const status = report.errors === undefined ? report.status : undefined;
   if (original === undefined || status === original || status === "incomplete") return report;

@@ -1,4 +1,5 @@
 import type { Diagnostic, TextRange } from "everystep";
+import { causeOf, withCause } from "../../src/base/cause.js";
 import { rangeOf } from "../../src/base/editor/positions.js";
 import type { Source, Span } from "../../src/base/source.js";
 import { inPageWords } from "./page-words.js";
@@ -32,9 +33,11 @@ export function placeIn(source: Source, span: Span | undefined, isMain: boolean)
 }
 
 export function describeDiagnostic(
-  { message, code, hint, span, source, notes }: Diagnostic,
+  diagnostic: Diagnostic,
   placeOf: (span: Span | undefined, source: Source | undefined) => Place,
 ): SpecError {
+  const { message, code, hint, span, source, notes } = diagnostic;
   const related = notes.map((note) => ({ message: note.message, ...placeOf(note.span, note.source ?? source) }));
-  return { message, code, hint: hint && inPageWords(hint), notes: related, ...placeOf(span, source) };
+  const error = { message, code, hint: hint && inPageWords(hint), notes: related, ...placeOf(span, source) };
+  return withCause(error, causeOf(diagnostic));
 }

@@ -1,4 +1,5 @@
 import type { CodeAction, EditorDiagnostic } from "everystep";
+import { causeOf } from "../../src/base/cause.js";
 import { type Diagnostic, isError } from "../../src/base/diagnostic.js";
 import { applyFix, codeActionOf, removesError } from "../../src/base/editor/fixes.js";
 import { rangeOf } from "../../src/base/editor/positions.js";
@@ -23,7 +24,7 @@ export async function compileModule(spec: SpecInput): Promise<Compilation> {
   // A proposal follows once the module has no error, so errors of the configuration would only distract.
   const ofModule = compiled.diagnostics.filter(({ code }) => code !== "E0910" && code !== "E0911");
   const diagnostics = (mayPropose(spec) && ofModule.some(isError) ? ofModule : compiled.diagnostics).map((each) =>
-    each.hint?.includes("--library") ? { ...each, hint: `${OPEN_TOGETHER}; in a terminal, ${each.hint}` } : each,
+    causeOf(each) === "missing module" ? { ...each, hint: `${OPEN_TOGETHER}; in a terminal, ${each.hint}` } : each,
   );
   const configs = configsOf(spec);
   return { model, diagnostics, source, renewed, models: configs.length > 1 ? configs : [] };

@@ -13,6 +13,25 @@ export type ClaimKind =
   | "refines"
   | "step refines";
 
+/** What was being evaluated when an error occurred, if that is neither a step nor the initial values. */
+export interface FaultSubject {
+  readonly kind: ClaimKind | "constraint" | "postcondition" | "done when";
+  /** Empty for `done when`. */
+  readonly name: string;
+}
+
+/** Returns the members of an error's result that say where it occurred. */
+export function faultPlace({ kind, name }: FaultSubject): { during: string; subject: FaultSubject } {
+  return { during: `${kind} ${name}`.trimEnd(), subject: { kind, name } };
+}
+
+export function isFaultOf(
+  { subject }: { readonly subject?: FaultSubject | undefined },
+  { kind, name }: { readonly kind: string; readonly name: string },
+): boolean {
+  return subject?.kind === kind && subject.name === name;
+}
+
 export type Expectation =
   | { readonly kind: "holds"; readonly claim: string; readonly within: readonly string[]; readonly span: Span }
   | { readonly kind: "fails"; readonly claim: string; readonly steps: number | undefined; readonly span: Span }

@@ -19,6 +19,7 @@ import type { Searching } from "./running/pauses.js";
 
 export async function* checkOnce(given: Outline, wanted: InternalOptions): Searching {
   const { log, searchName } = wanted;
+  // A resumed check may know the result.
   const known = log?.lookUp(wanted);
   if (known !== undefined) return known;
 
@@ -26,13 +27,14 @@ export async function* checkOnce(given: Outline, wanted: InternalOptions): Searc
   let result: CheckResult;
   try {
     const { model, options } = settle(given, { ...wanted, ...saving });
+    // The plan yields the options of each search, and gets its result. Without partial orders, there is one.
     const plan = planSearches(model, options);
     let next = plan.next();
     while (!next.done) {
-      // No variable holds a search, so that it is freed before the next one.
-      next = plan.next(
-        await conclude(await decide(yield* explore(prepareReduced(model, next.value), chooseEngine(next.value)))),
-      );
+      const exploring = explore(prepareReduced(model, next.value), chooseEngine(next.value));
+      // No variable holds the explored states, so that they are freed before the next search.
+      const found = await conclude(await decide(yield* exploring));
+      next = plan.next(found);
     }
     result = next.value;
   } catch (error) {

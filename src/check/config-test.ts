@@ -1,5 +1,5 @@
 /* What a test of a TLA+ configuration demands. Unlike a `model`, it checks claims that no expectation names. */
-import type { ChosenModel, Expectation } from "../base/claims.js";
+import { type ChosenModel, type Expectation, isFaultOf } from "../base/claims.js";
 import { gapsOf } from "../engine/remarks/gap.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import type { FaultKind } from "../engine/transition-system.js";
@@ -81,7 +81,7 @@ function withPostconditions(result: CheckResult, { expectations }: ChosenModel):
   const blank = { within: [], doc: undefined, span: undefined, reason: undefined, trace: undefined, why: undefined };
   const added = [...evaluated, ...skipped].map((each): ClaimResult => ({ ...blank, kind: "invariant", ...each }));
   const faults = result.faults.filter(
-    ({ during }) => !evaluated.some(({ name }) => during === `postcondition ${name}`),
+    (fault) => !evaluated.some(({ name }) => isFaultOf(fault, { kind: "postcondition", name })),
   );
   return { ...result, claims: [...result.claims, ...added], faults };
 }

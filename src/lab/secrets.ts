@@ -55,8 +55,8 @@ export class Secrets {
     };
   }
 
-  fault({ fault, during, step, trace }: FaultResult): FaultResult {
-    return { fault: this.error(fault), during, step: step && this.#step(step), trace: this.trace(trace) };
+  fault({ fault, during, subject, step, trace }: FaultResult): FaultResult {
+    return { fault: this.error(fault), during, subject, step: step && this.#step(step), trace: this.trace(trace) };
   }
 
   error(fault: Fault): Fault {

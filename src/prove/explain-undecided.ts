@@ -27,7 +27,9 @@ export function explainUndecided(state: ProofState, deadline: Deadline): void {
   const obstacles = unlessRefused(() => new Obstacles(state, room));
   if (obstacles === undefined) return;
   const lacksBound = proof === undefined && written?.failures.get("room")?.kind === "broken";
-  const common = doubt ?? (lacksBound && !obstacles.isKept("room") ? (state.growth ?? NO_BOUND) : undefined);
+  const isUnbounded = doubt === undefined && lacksBound && !obstacles.isKept("room");
+  const common = isUnbounded ? (state.growth ?? NO_BOUND) : doubt;
+  const cause = isUnbounded ? "no bound" : undefined;
 
   const dropped = [...(written?.failures.keys() ?? [])].filter((goal) => goal !== "room");
   const isAssumed = (goal: Subject): boolean => goal === "errors" || isHypothesis(goal, state.problem.model);
@@ -45,7 +47,7 @@ export function explainUndecided(state: ProofState, deadline: Deadline): void {
       const { obstacle, counterexample, source, isUnanswered, isDoubtful } = gap;
       const mayLackLeast = state.sizes && (isUnanswered || isDoubtful) && isStatePremise(subject, state.problem.model);
       const reason = common ?? (mayLackLeast ? MAY_LACK_LEAST : describeGap(gap, subject));
-      verdicts.set(subject, { status: "undecided", reason, obstacle, counterexample }, source);
+      verdicts.set(subject, { status: "undecided", reason, cause, obstacle, counterexample }, source);
       roots.add(subject);
     } else {
       const support = gap === undefined ? (unlessRefused(() => obstacles.supportOf(subject)) ?? []) : before;
@@ -64,6 +66,7 @@ export function explainUndecided(state: ProofState, deadline: Deadline): void {
     verdicts.set(subject, {
       status: "undecided",
       reason,
+      cause,
       counterexample: undefined,
       ...(waitsFor.length > 0 && { waitsFor }),
     });

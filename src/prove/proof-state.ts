@@ -63,9 +63,24 @@ export function problemAt({ problem, sizes }: ProofState, size: Size | undefined
   return size === undefined ? problem : problem.instanceAt(size, sizes?.confirming);
 }
 
-export function announce(state: ProofState, activity: string, size?: Size): void {
+/** Each activity of a stage, and whether it belongs to the induction. */
+const IS_INDUCTION = {
+  "checking the inductive step": true,
+  "searching for lemmas": true,
+  "checking the lemmas": true,
+  "searching all states": false,
+  "searching all behaviours": false,
+  "searching for empty claims": false,
+  "searching for a violation": false,
+  "searching for a fair loop": false,
+  "shrinking the violation": false,
+};
+
+export type Activity = keyof typeof IS_INDUCTION;
+
+export function announce(state: ProofState, activity: Activity, size?: Size): void {
   const at = size === undefined ? "" : ` at ${printSize(size)}`;
-  state.options.onProgress?.({ activity: activity + at, result: resultOf(state) });
+  state.options.onProgress?.({ activity: activity + at, isInduction: IS_INDUCTION[activity], result: resultOf(state) });
 }
 
 export function resultOf({ verdicts, sizes, proof, proposal, schedule, openQueries }: ProofState): ProofResult {

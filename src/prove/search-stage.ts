@@ -4,7 +4,7 @@ import { settle } from "./finite/settle.js";
 import { unboundedSpec } from "./finite/unbounded-spec.js";
 import type { ProverOptions } from "./options.js";
 import { announce, type ProofState, possiblyFalse } from "./proof-state.js";
-import type { ProofResult } from "./result.js";
+import { AFTER_ERROR, type ProofResult } from "./result.js";
 import type { Stage } from "./schedule.js";
 import type { Subject } from "./verdicts.js";
 
@@ -75,9 +75,7 @@ export class SearchStage {
       const verdict = this.#verdictOn(subject);
       if (verdict?.status === "fails") verdicts.set(subject, verdict);
     }
-    if (verdicts.of("errors").status === "fails")
-      for (const claim of verdicts.open)
-        verdicts.set(claim, { status: "undecided", reason: "a step ends in an error" });
+    if (verdicts.of("errors").status === "fails") for (const claim of verdicts.open) verdicts.set(claim, AFTER_ERROR);
     announce(state, "searching all states");
     state.deadline.throwIfOutOfTime();
 

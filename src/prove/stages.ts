@@ -6,6 +6,7 @@ import { BRIEF, LONG, MEDIUM } from "./finite/budget.js";
 import { LemmaStage } from "./lemma-stage.js";
 import type { LassoStage } from "./progress/search/lasso-stage.js";
 import {
+  type Activity,
   announce,
   candidatesOf,
   isOpen,
@@ -168,7 +169,7 @@ function selectedOf(state: ProofState): readonly number[] {
   return candidatesOf(state).filter((claim) => state.verdicts.selected.includes(claim));
 }
 
-function explain(state: ProofState, activity: string): void {
+function explain(state: ProofState, activity: Activity): void {
   announce(state, activity);
   explainUndecided(state, state.deadline.renewed(EXPLANATION_SECONDS));
 }

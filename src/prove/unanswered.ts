@@ -24,12 +24,13 @@ export function withOpenQuery(result: ProofResult, queries: Iterable<OpenQuery>,
   const name = typeof goal === "number" ? verdicts.nameOf(goal) : undefined;
   const place = obligation ? describePlace(obligation.step?.name) : "the states that the invariants allow";
   const reason = `${isRefuted ? "induction fails" : NO_ANSWER} for ${place}`;
-  if (name === undefined) return { ...result, errors: { ...result.errors, reason } };
+  const cause = isRefuted ? undefined : "no answer";
+  if (name === undefined) return { ...result, errors: { ...result.errors, reason, cause } };
   const isSelected = result.claims.some((claim) => claim.name === name);
   const explain = (claim: ClaimProof): ClaimProof => {
-    if (claim.name === name) return { ...claim, reason };
-    if (isSelected || claim.reason !== UNFINISHED.reason) return claim;
-    return { ...claim, reason: `${reason} and the lemma \`${name}\`` };
+    if (claim.name === name) return { ...claim, reason, cause };
+    if (isSelected || claim.cause !== "unfinished") return claim;
+    return { ...claim, reason: `${reason} and the lemma \`${name}\``, cause };
   };
   return { ...result, claims: result.claims.map(explain) };
 }

@@ -12,7 +12,11 @@ import { scopeOf } from "./scope.js";
 /** What gets a verdict: a claim by its index, or the absence of errors. */
 export type Subject = number | "errors";
 
-export const UNFINISHED: ProofVerdict = { status: "undecided", reason: "the proof is not finished" };
+export const UNFINISHED: ProofVerdict = {
+  status: "undecided",
+  reason: "the proof is not finished",
+  cause: "unfinished",
+};
 
 /** What is known so far, also about the claims that are not selected. */
 export class Verdicts {

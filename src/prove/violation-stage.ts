@@ -8,6 +8,7 @@ import { sizeFrom, type Size as Tuple } from "./problem.js";
 import { announce, isSmall, type ProofState, possiblyFalse, problemAt } from "./proof-state.js";
 import { DeepSearch, type SearchMethod } from "./refute/refute.js";
 import { claimsAmong, type Goals } from "./refute/replay.js";
+import { AFTER_ERROR } from "./result.js";
 import { withSize } from "./scope.js";
 import { type Find, shrinkViolation } from "./shrink-violation.js";
 import { doublings, literals } from "./sizes/queue.js";
@@ -213,6 +214,6 @@ export class ViolationStage {
     for (const [claim, verdict] of claims) verdicts.set(claim, withSize(verdict, size, this.state), source);
     if (errors === undefined) return;
     verdicts.set("errors", withSize(errors, size, this.state), source);
-    for (const claim of verdicts.open) verdicts.set(claim, { status: "undecided", reason: "a step ends in an error" });
+    for (const claim of verdicts.open) verdicts.set(claim, AFTER_ERROR);
   }
 }

@@ -7,7 +7,7 @@ import type { Verdicts } from "../../search/verdicts.js";
 import { confirmDeadlock, confirmedPath, confirmInside, confirmTruth, unconfirmed } from "./confirm.js";
 import { coverageOf, type Granted, grantHolds } from "./grant-holds.js";
 import type { SearchResult } from "./search-result.js";
-import { describeDuring, pathOfStep, traceOf } from "./trace.js";
+import { pathOfStep, placeOfFault, traceOf } from "./trace.js";
 import { announce, type Untraced } from "./untraced.js";
 
 export type Outcome = (Granted | { readonly status: Exclude<ClaimStatus, Granted["status"]> }) &
@@ -59,7 +59,7 @@ export function violatedInSearch<S, W>(
   const claims = verdicts.deadlock === undefined ? violated : [claimResult("deadlock", UNTRACED), ...violated];
   const faults = verdicts.faults.map(({ fault, during }) => ({
     fault: { ...fault, hint: UNTRACED.reason },
-    during: describeDuring(engine, during, undefined),
+    ...placeOfFault(engine, during, undefined),
     step: undefined,
     trace: { states: [], variables: [] },
   }));

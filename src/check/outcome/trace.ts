@@ -1,3 +1,4 @@
+import { type FaultSubject, faultPlace } from "../../base/claims.js";
 import type { Engine } from "../../engine/engine.js";
 import { notationOf } from "../../engine/notation.js";
 import { dataFilesMember, languageMember } from "../../engine/outline.js";
@@ -73,7 +74,7 @@ export function faultResult<S>(
   const explained = during.kind === "step" && last && engine.actions?.explainFault(fault, last.state, during.branch);
   return {
     fault: explained || fault,
-    during: describeDuring(engine, during, step),
+    ...placeOfFault(engine, during, step),
     step,
     trace: traceOf(engine, path),
   };
@@ -83,34 +84,37 @@ export function faultResult<S>(
 export function faultIn<S>(
   engine: Engine<S>,
   fault: Fault,
-  during: string,
+  subject: FaultSubject,
   path: readonly PathState<S>[],
   isArbitrary = false,
 ): FaultResult {
   const trace = traceOf(engine, path);
-  return { fault, during, step: undefined, trace: isArbitrary ? { ...trace, arbitrary: isArbitrary } : trace };
+  return {
+    fault,
+    ...faultPlace(subject),
+    step: undefined,
+    trace: isArbitrary ? { ...trace, arbitrary: isArbitrary } : trace,
+  };
 }
 
-export function describeDuring<S>(
+export function placeOfFault<S>(
   { model, invariants, reachables, stepInvariants }: Engine<S>,
   during: During,
   step: TraceStep | undefined,
-): string {
+): Pick<FaultResult, "during" | "subject"> {
   switch (during.kind) {
     case "init":
-      return "the initial values";
+      return { during: "the initial values" };
     case "step":
-      return step === undefined ? "a step" : describeStart(step, model.language?.name);
-    case "invariant":
-      return `invariant ${model.claims[invariants[during.index] ?? -1]?.name}`;
-    case "reachable":
-      return `reachable ${model.claims[reachables[during.index] ?? -1]?.name}`;
-    case "step invariant":
-      return `step invariant ${model.claims[stepInvariants[during.index] ?? -1]?.name}`;
+      return { during: step === undefined ? "a step" : describeStart(step, model.language?.name) };
     case "constraint":
-      return `constraint ${model.constraints[during.index]?.name}`;
+      return faultPlace({ kind: during.kind, name: model.constraints[during.index]?.name ?? "" });
     case "end":
-      return "done when";
+      return faultPlace({ kind: "done when", name: "" });
+    default: {
+      const claims = { invariant: invariants, reachable: reachables, "step invariant": stepInvariants }[during.kind];
+      return faultPlace({ kind: during.kind, name: model.claims[claims[during.index] ?? -1]?.name ?? "" });
+    }
   }
 }
 

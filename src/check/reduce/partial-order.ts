@@ -1,3 +1,4 @@
+import { isFaultOf } from "../../base/claims.js";
 import { isRequested } from "../../engine/cut.js";
 import type { Outline } from "../../engine/outline.js";
 import { replaceRemarks } from "../../engine/remark.js";
@@ -81,7 +82,7 @@ function* firstValid(models: readonly Outline[], options: InternalOptions, check
 function withoutProviso(found: CheckResult): CheckResult | undefined {
   const proviso = found.claims.at(-1);
   if (proviso === undefined || proviso.status === "fails") return undefined;
-  if (found.faults.some(({ during }) => during === `${proviso.kind} ${proviso.name}`)) return undefined;
+  if (found.faults.some((fault) => isFaultOf(fault, proviso))) return undefined;
   const result = { ...withoutRemarksOn(proviso.name, found), claims: found.claims.slice(0, -1) };
   if (isGranted(proviso) || !found.exact) return result;
   return found.cut?.kind === "time" || isRequested(found.cut) ? withOnlyTraces(result) : undefined;

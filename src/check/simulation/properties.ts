@@ -1,4 +1,4 @@
-import type { ClaimKind } from "../../base/claims.js";
+import { type ClaimKind, faultPlace, isFaultOf } from "../../base/claims.js";
 import type { AlwaysInvariants } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import { type HasRemarks, type Remark, remarkOn } from "../../engine/remark.js";
@@ -28,8 +28,8 @@ export function restateProperties({ claims, faults }: Failures, original: Outlin
   return {
     claims: claims.map((claim) => (names.includes(claim.name) ? { ...claim, kind: "property" } : claim)),
     faults: faults.map((fault) => {
-      const name = names.find((each) => fault.during === `invariant ${each}`);
-      return name === undefined ? fault : { ...fault, during: `property ${name}` };
+      const name = names.find((each) => isFaultOf(fault, { kind: "invariant", name: each }));
+      return name === undefined ? fault : { ...fault, ...faultPlace({ kind: "property", name }) };
     }),
   };
 }

@@ -141,7 +141,8 @@ export class WalkLiveness<S> {
       const outline = claimOf(claim, engine.model);
       const found = yield* checkProperty(claim, engine, this.#semantics, graph, predicates);
       if ("remarks" in found) continue;
-      if (!("status" in found)) this.faults.push(faultIn(engine, found.fault, `property ${outline.name}`, found.path));
+      if (!("status" in found))
+        this.faults.push(faultIn(engine, found.fault, { kind: "property", name: outline.name }, found.path));
       else if (found.status === "fails") this.claims.push(claimResult(outline, found));
       else this.#skip(claim, present(found.reason));
     }

@@ -63,7 +63,7 @@ export class RefutedRefinements<S> {
 
   #addFault(claim: number, { fault, path }: FoundError<S>): Outcome {
     const { kind, name } = claimOf(claim, this.#engine.model);
-    this.faults.push(faultIn(this.#engine, fault, `${kind} ${name}`, path));
+    this.faults.push(faultIn(this.#engine, fault, { kind, name }, path));
     return { status: "undecided", reason: "its evaluation ended in an error" };
   }
 }

@@ -29,7 +29,6 @@ export interface Failure {
 
 const RANKS = { invariant: 0, step: 1e6, fault: 2e6, deadlock: 3e6, liveness: 4e6 } as const;
 const MAX_VALUE_LENGTH = 1000;
-const POSTCONDITION = "postcondition ";
 
 /** Returns the failures of the search, in the order in which TLC finds them. */
 export function failuresOf(job: Job, { claims, faults }: Pick<CheckResult, "claims" | "faults">): readonly Failure[] {
@@ -63,8 +62,8 @@ function omissionBefore(job: Job, first: Failure | undefined): readonly Failure[
   return found === undefined ? [] : [errorFailure(job, found)];
 }
 
-export function isOfPostcondition({ during }: FaultResult): boolean {
-  return during.startsWith(POSTCONDITION);
+export function isOfPostcondition({ subject }: FaultResult): boolean {
+  return subject?.kind === "postcondition";
 }
 
 function safetyFailure(job: Job, { kind, name, trace }: ClaimResult): Failure {
@@ -108,9 +107,10 @@ function isSameTrace(one: Trace | undefined, other: Trace | undefined): boolean 
 }
 
 function errorFailure(job: Job, found: FaultResult): Failure {
-  const { fault, during, trace, step } = found;
+  const { fault, during, subject, trace, step } = found;
   const details = describeFault(job, found);
-  const [, kind, name] = /^(invariant|step invariant) (.*)/.exec(during) ?? [];
+  const isOfSafety = subject?.kind === "invariant" || subject?.kind === "step invariant";
+  const { kind, name } = isOfSafety ? subject : {};
   const isTraced = trace.variables.length > 0;
   const isInitial = isTraced && step === undefined && kind !== "step invariant" && trace.states.length <= 1;
   const failure = (status: number, code: number, text: string, rank: number = RANKS.fault): Failure => {
@@ -124,7 +124,7 @@ function errorFailure(job: Job, found: FaultResult): Failure {
   if (fault.kind === "assert")
     return failure(isInitial ? 75 : 14, codes.assertion, "The first argument of Assert evaluated to FALSE.");
   const isOfLibrary = step !== undefined && ["overflow", "division", "empty"].includes(fault.kind);
-  const isOfFairness = fault.kind === "unassigned" && during.startsWith("property ");
+  const isOfFairness = fault.kind === "unassigned" && subject?.kind === "property";
   return failure(isOfLibrary || isOfFairness ? 255 : 75, codes.general, `Evaluating ${during} failed.`);
 }
 
@@ -174,7 +174,7 @@ export function printFailures(job: Job, failures: readonly Failure[], listed?: T
 /** Returns true if one fails. */
 export function printPostconditions(job: Job, faults: readonly FaultResult[]): boolean {
   for (const found of faults) {
-    const name = found.during.slice(POSTCONDITION.length);
+    const name = present(found.subject).name;
     const place = formatLocation(job.model.source, job.view.postconditionSpan(name) ?? found.fault.span);
     const isFalse = found.fault.isUnmet === true;
     const head = isFalse ? `Postcondition ${name} at ${place} is false.` : `Evaluating postcondition ${name} failed.`;

@@ -42,7 +42,7 @@ function listEndQuestions(first: CheckResult, model: Model, context: QuestionCon
     const isOpen = first.exact && searched.status === "incomplete";
     const found = isOpen ? await walkToEnd(variant.model, first, context) : searched;
     const claims = found.claims.filter(isEnd);
-    const faults = found.faults.filter(({ during }) => first.exact && during === "done when");
+    const faults = found.faults.filter(({ subject }) => first.exact && subject?.kind === "done when");
     if (claims.length + faults.length === 0) return undecided;
     const message = `${MESSAGE} ${claims.length > 0 ? "is false" : "has an error"}`;
     const content = { claims: ["deadlock"], span, message, evidence: { claims, faults }, repair };

@@ -1,3 +1,4 @@
+import { isFaultOf } from "../../base/claims.js";
 import { isGranted } from "../../check/outcome/grant-holds.js";
 import { type CrashEdit, spanBefore } from "../../engine/crash-caveat.js";
 import { isInGroup, type RemarkEvidence, withoutRemarks } from "../../engine/remark.js";
@@ -7,7 +8,7 @@ import type { CheckResult, ClaimResult, FaultResult, TraceStep } from "../../eng
 export const DEADLOCK = "deadlock";
 
 export function faultsOf({ kind, name }: ClaimResult, { faults }: CheckResult): FaultResult[] {
-  return faults.filter(({ step, during }) => (kind === DEADLOCK ? step !== undefined : during === `${kind} ${name}`));
+  return faults.filter((fault) => (kind === DEADLOCK ? fault.step !== undefined : isFaultOf(fault, { kind, name })));
 }
 
 /** The claim about deadlock also stands for the errors of steps, even if deadlock is allowed. */

@@ -1,10 +1,11 @@
+import type { FaultSubject } from "../../base/claims.js";
 import type { Span } from "../../base/source.js";
 import { type Assumed, remarksOnAssumed } from "../assumed.js";
 import type { Cut } from "../cut.js";
 import { type FindingFacts, findingOn } from "../finding.js";
 import { noteOn } from "../note.js";
 import { type CodeOf, type HasRemarks, type Remark, type RemarkDetails, rowOf } from "../remark.js";
-import type { CheckResult, ClaimResult } from "../result.js";
+import type { CheckResult, ClaimResult, FaultResult } from "../result.js";
 import { type Caveat, type CrashCaveatCode, remarksOnCaveat } from "./caveat.js";
 
 /*
@@ -69,7 +70,16 @@ export function migrateResult(stored: StoredCheck): CheckResult {
     ...remarksOnAssumed(assumes),
   ];
   const claims = result.remarks ? result.claims : result.claims.map(migrateClaim);
-  return { ...result, claims, cut: migrateCut(result.cut), remarks };
+  return { ...result, claims, faults: result.faults.map(migrateFault), cut: migrateCut(result.cut), remarks };
+}
+
+const OF_CLAIMS = "(?:inductive |step )?invariant|property|reachable|always possible|(?:step )?refines";
+const SUBJECT = new RegExp(`^(${OF_CLAIMS}|constraint|postcondition|done when)(?: (.+))?$`);
+
+/** The subject was stored only in `during`. */
+function migrateFault(found: FaultResult): FaultResult {
+  const [, kind, name = ""] = found.step || found.subject ? [] : (SUBJECT.exec(found.during) ?? []);
+  return kind === undefined ? found : { ...found, subject: { kind: kind as FaultSubject["kind"], name } };
 }
 
 /** This fact was stored only in a sentence. */

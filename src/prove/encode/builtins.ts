@@ -57,7 +57,7 @@ export function evaluateBuiltin(expr: ExprNode<"builtin">, scope: Scope): Symbol
     case "greatest":
       return max(asTerm(first), evaluateTerm(argument(1), scope));
     case "sum": {
-      const elements = distinctElements(orderable(), "the sum of");
+      const elements = distinctElements(orderable(), { text: "the sum of", cause: "fold of unlisted set" });
       const total = sum(elements.map(({ guard, value }) => ite(guard, asTerm(asOption(value).content ?? 0), 0)));
       return demandSafeInteger(total, expr.span, scope);
     }
@@ -117,7 +117,8 @@ function powerset(set: SymbolicSet, type: Type, universe: Universe): SymbolicSet
   }
   return unlistedSet(() => {
     // The layout would depend on the bounds of an inferred type.
-    if (!set.isListed && hasCollections(type)) refuseUnlisted("the subsets of");
+    if (!set.isListed && hasCollections(type))
+      refuseUnlisted({ text: "the subsets of", cause: "subsets of unlisted set" });
     const unknowns: Unknown[] = [];
     const value = setLayout(set, type, { name: "subset", parameters: [], unknowns, universe }).read([]);
     return [{ unknowns, guard: true, value }];

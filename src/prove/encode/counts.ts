@@ -19,7 +19,7 @@ import {
   within,
 } from "../terms/term.js";
 import { equal } from "./compare.js";
-import { refuse, refuseUnlisted } from "./errors.js";
+import { FOLD, refuse, refuseUnlisted } from "./errors.js";
 import { asVariable, conjunctsOf, forSome, times } from "./logic.js";
 import { asKind, isTerm, type Member, type SymbolicSet, type SymbolicValue } from "./values.js";
 
@@ -39,7 +39,7 @@ export function countElements(set: SymbolicSet): Term {
 }
 
 export function sumOver(set: SymbolicSet, summand: (element: SymbolicValue) => Term): Term {
-  const refuseSum = (): never => refuseUnlisted("a `fold` or a sum over");
+  const refuseSum = (): never => refuseUnlisted(FOLD);
   const [members, x] = [set.members(), intVariable("x")];
   const condition = hasNumber(members, x, refuseSum);
   if (members[0] === undefined) return 0;

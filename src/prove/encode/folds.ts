@@ -4,7 +4,7 @@ import { hasPart } from "../../typed/ir/visit.js";
 import { add, sub, type Term, within } from "../terms/term.js";
 import { tabulate } from "./comprehensions.js";
 import { sumOver } from "./counts.js";
-import { refuseUnlisted } from "./errors.js";
+import { FOLD, refuseUnlisted } from "./errors.js";
 import { evaluate, evaluateSet } from "./expressions.js";
 import { bind, bindPattern, type Scope, under } from "./scope.js";
 import { cellAt, concat, list, sequenceOf } from "./sequences.js";
@@ -28,7 +28,7 @@ export function evaluateFold(expr: ExprNode<"fold">, scope: Scope): SymbolicValu
     // The partial sums have no terms, so their overflow cannot be an obligation.
     const safe = (term: Term): Term =>
       scope.spec.universe.overflows.has(step.span) && within(term, SMALL) !== true
-        ? refuseUnlisted("a sum of large numbers over")
+        ? refuseUnlisted({ text: "a sum of large numbers over", cause: "fold of unlisted set" })
         : term;
     const rounds = roundsFrom(0);
     return add(
@@ -43,7 +43,7 @@ export function evaluateFold(expr: ExprNode<"fold">, scope: Scope): SymbolicValu
       list(sizeOfSet(set), (at) => cellAt(asSequence(rounds.at(add(at, offset))), 1)),
     );
   }
-  return orderedElements(set, "a `fold` or a sum over").reduce(
+  return orderedElements(set, FOLD).reduce(
     (before, { guard, value }) => merge(guard, round(before, value, under(scope, guard)), before),
     first,
   );

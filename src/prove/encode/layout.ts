@@ -240,7 +240,8 @@ function familyLayout(domain: SymbolicSet, type: Type, place: Place): Layout {
 
 /** Refuses a function whose keys `Universe.domainOf` does not cover. */
 export function requireBoundedKeys({ key }: TypeOf<"function">): void {
-  if (needsRoom(key)) refuse("a function whose keys contain sequences without a fixed `max`");
+  if (needsRoom(key))
+    refuse("a function whose keys contain sequences without a fixed `max`", undefined, "sequence in a key");
 }
 
 export function functionLayout(domain: SymbolicSet, type: TypeOf<"function">, place: Place): Layout {
@@ -279,6 +280,7 @@ function argumentsOf(value: SymbolicValue, type: Type, universe: Universe, isPre
       refuse(
         `\`${typeName(type)}\` inside the keys of a map, an element of a set, or a message`,
         "give its elements a small type of fixed size, or keep it in a variable and pass only its key",
+        "collection in a key",
       );
     return domain.members().map((member) => member.value);
   };

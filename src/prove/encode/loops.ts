@@ -148,6 +148,7 @@ function refuseDependent(slot: number, { spec }: Flow): never {
       ? "make the loop variable a key of the mailbox. Without `fifo` and `max`, it can be a field of the message, " +
           "if the loop only sends, or has one `receive Ack(== q)` outside any branch"
       : `use \`${name}\` only with the loop variable as a key, or assign it once with a comprehension or \`size\``,
+    "unlisted set",
   );
 }
 
@@ -157,6 +158,7 @@ function refuseSharedTemporary(name: string): never {
   return refuse(
     `a \`for\` whose iterations share \`${name}\`, over a set whose elements cannot be listed`,
     `compute \`${name}\` without a loop, by a comprehension, a quantifier, \`size\` or \`sum\``,
+    "unlisted set",
   );
 }
 

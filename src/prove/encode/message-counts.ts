@@ -3,7 +3,7 @@ import type { Binding, Expr, ExprNode } from "../../typed/ir/ir.js";
 import { hasPart } from "../../typed/ir/visit.js";
 import { add, all, and, isNode, ite, le, sum, type Term, variablesOf, within } from "../terms/term.js";
 import { copiesOf, messagesIn, withCopies } from "./bags.js";
-import { refuse } from "./errors.js";
+import { refuse, SIZE } from "./errors.js";
 import { enterCall, evaluateSet, evaluateSome, evaluateTerm } from "./expressions.js";
 import { isSameExpr } from "./independence.js";
 import { asVariable, conjunctsOf, times } from "./logic.js";
@@ -63,7 +63,7 @@ export function countedBy({ accumulator, binder, body: inner }: ExprNode<"fold">
 function totalOf(selected: SymbolicSet, bag: SymbolicBag, limit: number): Term {
   const members = selected.members().flatMap((member) => casesOf(member, 1));
   if (members.every(({ unknowns }) => unknowns.length === 0)) {
-    const messages = distinctElements(setOf(members), "the size of");
+    const messages = distinctElements(setOf(members), SIZE);
     // A message without copies adds 0 anyway. With a case for that, the solver would try all combinations.
     const summands = messages.map(({ guard, value }) => {
       const copies = copiesOf(value, bag);

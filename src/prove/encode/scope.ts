@@ -132,7 +132,8 @@ export function close({ unknowns, guard }: Witness, condition: Term): Term {
 
 /** Returns the element that passes a test. Unless the set is empty or there is a fault, exactly one has to pass. */
 export function witnessIn(set: SymbolicSet, test: (element: SymbolicValue) => Term, name: string, scope: Scope) {
-  if (scope.witnesses === undefined) refuseUnlisted(`\`${name}\` in this place, of`);
+  if (scope.witnesses === undefined)
+    refuseUnlisted({ text: `\`${name}\` in this place, of`, cause: "choice from unlisted set" });
   const { unknowns, guard, value } = anyElement(set, name);
   // With free unknowns for an empty set, `{max(f(x)) for x in s}` would be infinite, and have no maximum itself.
   const isBlank = and(not(hasElement(set)), all(unknowns.map(hasFixedValue)));

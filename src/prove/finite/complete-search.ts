@@ -1,3 +1,4 @@
+import { isFaultOf } from "../../base/claims.js";
 import { present } from "../../base/present.js";
 import { checkClaims } from "../../check/check-claims.js";
 import type { InternalOptions } from "../../check/options.js";
@@ -151,7 +152,7 @@ async function dropFailing(
     for (const { name, status, trace, why, reason } of result.claims)
       if (status === "fails" && trace !== undefined) failures.set(name, { status, trace, why, reason });
     for (const fault of result.faults) {
-      const claim = result.claims.find(({ kind, name }) => fault.during === `${kind} ${name}`);
+      const claim = result.claims.find((each) => isFaultOf(fault, each));
       failures.set(claim?.name ?? ERRORS, { status: "fails", trace: fault.trace, fault });
     }
     if (failures.has(ERRORS) || !claims.some((name) => failures.has(name)))

@@ -1,4 +1,4 @@
-import { type ProofResult, type ProofVerdict, worstOf } from "../result.js";
+import { AFTER_ERROR, type ProofResult, type ProofVerdict, worstOf } from "../result.js";
 import { ERRORS } from "./complete-search.js";
 
 /** Fills in the verdicts that induction has left open, from those of a `CompleteSearch`. */
@@ -7,7 +7,7 @@ export function settle(result: ProofResult, searched: ReadonlyMap<string, ProofV
     const found = searched.get(name);
     if (verdict.status === "fails") return verdict;
     if (found?.status === "fails") return found;
-    if (searched.get(ERRORS)?.status === "fails") return { status: "undecided", reason: "a step ends in an error" };
+    if (searched.get(ERRORS)?.status === "fails") return AFTER_ERROR;
     if (verdict.status === "proved") return { method: "induction", ...verdict };
     if (found === undefined || needsInduction || result.errors.status === "fails") return verdict;
     return { ...found, counterexample: verdict.counterexample };

@@ -5,7 +5,14 @@ import type { Model } from "../../steps/model.js";
 import { grantProgress } from "../check/grant-proved.js";
 import { refusedVerdict } from "../explain-undecided.js";
 import type { Problem, Size } from "../problem.js";
-import { type ClaimProof, type LineProof, type ProofResult, type ProofVerdict, worstOf } from "../result.js";
+import {
+  AFTER_ERROR,
+  type ClaimProof,
+  type LineProof,
+  type ProofResult,
+  type ProofVerdict,
+  worstOf,
+} from "../result.js";
 import type { Verdicts } from "../verdicts.js";
 import { uncounted } from "../work.js";
 import { draftOf } from "./draft.js";
@@ -103,14 +110,14 @@ export class ProgressStage {
 
   /** The explanations of the other stages quote generated formulas, so they are left out. */
   #lineOf({ name, kind, text, span }: Premise, verdict: ProofVerdict, result: ProofResult): LineProof {
-    const { status, method, reason, trace, size, constants, refusal, waitsFor } = verdict;
+    const { status, method, reason, cause, trace, size, constants, refusal, waitsFor } = verdict;
     const head = { kind, text, span, status };
     if (status === "proved") return { ...head, method };
     const counterexample = verdict.counterexample && { ...verdict.counterexample, why: undefined };
     const obstacle = verdict.obstacle && { ...verdict.obstacle, conjunct: undefined };
     const shown = trace ? { trace, size, constants } : counterexample;
     const flaw = shown && this.#flawOf(name, shown.trace, instanceOf(shown, this.#scopeOf(result)).size);
-    return { ...head, reason, trace, size, constants, refusal, waitsFor, obstacle, counterexample, ...flaw };
+    return { ...head, reason, cause, trace, size, constants, refusal, waitsFor, obstacle, counterexample, ...flaw };
   }
 
   #flawOf(premise: string, trace: Trace, size: Size | undefined): Flaw | undefined {
@@ -123,13 +130,13 @@ export class ProgressStage {
 
 function undecidedBy(lines: readonly LineProof[], errors: ProofVerdict): ProofVerdict {
   const status = "undecided";
-  if (errors.status === "fails") return { status, reason: "a step ends in an error" };
+  if (errors.status === "fails") return AFTER_ERROR;
   if (lines.length === 0) return { status, reason: "it has no `progress` block" };
   if (lines.some((each) => each.status === "fails")) return { status, reason: "a run breaks a line of its argument" };
   if (errors.noInitialState) return errors;
   const open = lines.filter((each) => each.status === status);
   if (lines.length > 1 && open.some((each) => each.obstacle ?? (each.counterexample && !each.waitsFor)))
     return { status, reason: "a line of its argument is not proved" };
-  const { reason, refusal, waitsFor } = open.find((each) => each.refusal ?? each.waitsFor) ?? open[0] ?? errors;
-  return { status, reason, refusal, waitsFor };
+  const { reason, cause, refusal, waitsFor } = open.find((each) => each.refusal ?? each.waitsFor) ?? open[0] ?? errors;
+  return { status, reason, cause, refusal, waitsFor };
 }

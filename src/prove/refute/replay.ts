@@ -125,7 +125,7 @@ function describeViolation(claim: number, path: Path, runner: Runner): Descripti
     const outcome = new RefinementCheck(claim, engine, present(runner.mappingOf(claim))).explain(path);
     if ("status" in outcome) return { trace: present(outcome.trace), reason: outcome.reason };
   }
-  if (truth !== false) return ofFault(faultIn(engine, truth, `${kind} ${name}`, path));
+  if (truth !== false) return ofFault(faultIn(engine, truth, { kind, name }, path));
   const isOfStep = kind === "step invariant";
   const why = isOfStep ? engine.temporal().explain(claim, present(before), last) : engine.explain(claim, last);
   return { trace: traceOf(engine, path), why };

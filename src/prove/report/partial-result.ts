@@ -2,16 +2,7 @@ import type { Outline } from "../../engine/outline.js";
 import { listRemarks } from "../../engine/remark.js";
 import type { Cut } from "../../engine/result.js";
 import { formatTimeLimit } from "../../report/phrases.js";
-import {
-  type ClaimProof,
-  type LineProof,
-  NO_ANSWER,
-  NO_TLA_BOUND,
-  type ProofProgress,
-  type ProofResult,
-  type ProofVerdict,
-  UNBOUNDED,
-} from "../result.js";
+import type { ClaimProof, LineProof, ProofProgress, ProofResult, ProofVerdict } from "../result.js";
 
 /** Returns the result of a proof that has reported nothing yet. */
 export function emptyResult(model: Outline, names: readonly string[] = []): ProofResult {
@@ -45,9 +36,9 @@ export function cutShort(known: ProofResult, cut: Cut): ProofResult {
   const isSearched = [...known.claims, known.errors].every(({ method }) => method === "search");
   if (known.status === "proved" && isSearched) return known;
   if (isTrusted && isSettled(known)) return known;
-  const open = { status: "undecided", reason: describeCut(cut) } as const;
+  const open = { status: "undecided", reason: describeCut(cut), cause: undefined } as const;
   const settle = <Verdict extends ProofVerdict>(verdict: Verdict): Verdict => {
-    const lacksBound = verdict.reason?.startsWith(UNBOUNDED) || verdict.reason === NO_TLA_BOUND;
+    const lacksBound = verdict.cause === "no bound";
     const namesCause = verdict.waitsFor || isUnanswered(verdict);
     const isFinal = verdict.refusal || verdict.noInitialState || lacksBound || (isTrusted && namesCause);
     if (verdict.status === "undecided") return isFinal ? verdict : { ...verdict, ...open };
@@ -81,9 +72,9 @@ export function cutShort(known: ProofResult, cut: Cut): ProofResult {
 }
 
 /** True if a complete search has settled the verdicts and their findings, and induction has taken over. */
-export function seeksOnlyLemmas({ activity, result }: ProofProgress): boolean {
+export function seeksOnlyLemmas({ isInduction = false, result }: ProofProgress): boolean {
   const isSearched = result.claims.some(({ method }) => method === "search");
-  return isSearched && isSettled(result) && /inductive step|lemmas/.test(activity);
+  return isSearched && isSettled(result) && isInduction;
 }
 
 function isSettled({ claims, errors }: ProofResult): boolean {
@@ -91,9 +82,9 @@ function isSettled({ claims, errors }: ProofResult): boolean {
 }
 
 /** True if the verdict names a step for which the solver has found neither a proof nor a counterexample. */
-export function isUnanswered({ status, reason, obstacle, counterexample }: ProofVerdict): boolean {
+export function isUnanswered({ status, cause, obstacle, counterexample }: ProofVerdict): boolean {
   if (status !== "undecided" || counterexample !== undefined) return false;
-  return obstacle !== undefined || reason?.includes(NO_ANSWER) === true;
+  return obstacle !== undefined || cause === "no answer";
 }
 
 export function describeCut(cut: Cut): string {

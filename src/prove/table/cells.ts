@@ -161,7 +161,7 @@ export class CellChecker {
         if (value.status === "working") {
           const failure = failureOf(subject, transition);
           const lacksRoom = !failure && subject === "errors" && failureOf("room", transition);
-          value = lacksRoom ? undecided(NO_BOUND) : cellOf(failure, size);
+          value = lacksRoom ? { ...undecided(NO_BOUND), cause: "no bound" } : cellOf(failure, size);
           if (size === undefined || (failure?.kind === "broken" && failure.isReal)) cell.value = value;
           onChange();
         }

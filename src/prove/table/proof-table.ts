@@ -257,7 +257,8 @@ class TableMaker {
     if (first("broken") || this.#searches.violations.size > 0) return { status: "not-inductive" };
     const open = this.#arguments.find(({ isProved }) => !isProved);
     if (open && this.#verdict?.status === "proved") return { status: "undecided", reason: open.obstacle };
-    return this.#verdict ?? { status: "undecided", reason: first("undecided")?.reason };
+    const { reason, cause } = first("undecided") ?? {};
+    return this.#verdict ?? { status: "undecided", reason, cause };
   }
 
   #checkedRows(): readonly TableRow[] {

@@ -28,6 +28,7 @@ export interface ProofTable
   readonly status: "working" | "proved" | "not-inductive" | "fails" | "undecided";
   /** If undecided: why, as a clause. */
   readonly reason?: string | undefined;
+  readonly cause?: ProofVerdict["cause"];
   /** Present until the table is final: "checking each step". The status can be `fails` before that. */
   readonly activity?: string | undefined;
   /** Names of the spec's invariants and step invariants that have no row. */
@@ -45,7 +46,10 @@ export interface ProofTable
   readonly rows: readonly TableRow[];
 }
 
-export type TableOutcome = Pick<ProofTable, "status" | "reason" | "unconfirmed" | "noInitialState" | "mayBeEmpty">;
+export type TableOutcome = Pick<
+  ProofTable,
+  "status" | "reason" | "cause" | "unconfirmed" | "noInitialState" | "mayBeEmpty"
+>;
 
 export interface TableColumn {
   /** `P.wait`. One column stands for a step of all members of a process. */
@@ -116,6 +120,7 @@ export interface TableCell extends LineFlaw {
   /** Whether the step preserves the row, out of each state that satisfies all invariants. */
   readonly status: "working" | "kept" | "broken" | "undecided";
   readonly reason?: string | undefined;
+  readonly cause?: ProofVerdict["cause"];
   readonly refusal?: ProofVerdict["refusal"];
   /** In a final table, a broken cell has one, or its row has a `violation`. A `start` or `end` has a single state. */
   readonly counterexample?: CounterexampleToInduction | undefined;

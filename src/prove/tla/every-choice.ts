@@ -12,7 +12,7 @@ import { searchBriefly } from "../refute/refute.js";
 import { type ProofResult, type ProofVerdict, worstOf } from "../result.js";
 import type { Choices } from "./translate/translation.js";
 import type { TranslatedProof } from "./translated-proof.js";
-import { nameOf, TRUE_AS_CHECKED } from "./wording.js";
+import { nameOf } from "./wording.js";
 
 export interface Attempt {
   readonly proof: TranslatedProof;
@@ -46,7 +46,7 @@ export async function proveForEveryChoice(prepare: Prepare, onProgress: ProofOpt
     const improved = await unlessProofRefused(async () => {
       const { run } = prepare(choices, claims);
       const merge = (later: ProofResult) => merged(known, later, choices);
-      return merge(await run(({ activity, result }) => onProgress?.({ activity, result: merge(result) })));
+      return merge(await run((now) => onProgress?.({ ...now, result: merge(now.result) })));
     });
     return improved ?? known;
   };
@@ -76,7 +76,7 @@ export function merged(known: ProofResult, later: ProofResult, choices: Choices)
   const better = <V extends ProofVerdict>(own: V, other: V = own): V => {
     if (other.status === "proved" && !takesProofs) return own;
     if (other.status === "fails" && own.status !== "fails") return other;
-    const saysMore = !isOpen(other) || hasSeveral(own) || other.reason?.startsWith(TRUE_AS_CHECKED);
+    const saysMore = !isOpen(other) || hasSeveral(own) || other.cause === "other choice";
     return isOpen(own) && saysMore ? other : own;
   };
   const byName = new Map(later.claims.map((each) => [each.name, each]));

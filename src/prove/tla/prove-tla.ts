@@ -70,8 +70,8 @@ async function proveTask(
   const elapsed = (): number => (performance.now() - start) / 1000;
   const run = async (task: Task, given: ProverOptions, maxSeconds: number) => {
     const { proof, ids, search } = task;
-    const onProgress = ({ activity, result }: ProofProgress): void =>
-      given.onProgress?.({ activity: proof.text(activity), result: resultOf(result, task) });
+    const onProgress = ({ activity, isInduction, result }: ProofProgress): void =>
+      given.onProgress?.({ activity: proof.text(activity), isInduction, result: resultOf(result, task) });
     const translated = { ...given, claims: ids, every: proof.every, onProgress, isInductionOnly: !search };
     const module = search && { search, nameOf: (id: string) => claimOf(id, proof) };
     const work = Math.min(maxSeconds, (lastWork - workDone()) / SECOND);
@@ -122,7 +122,7 @@ async function proveTask(
   const lemmas = result.conjectures;
   if (lemmas === undefined || result.errors.status !== "proved" || result.cut !== undefined) return result;
 
-  options.onProgress?.({ activity: "checking the lemmas as printed", result });
+  options.onProgress?.({ activity: "checking the lemmas as printed", isInduction: true, result });
   const proved = result.claims.flatMap(({ name, status, method }) =>
     status === "proved" && method !== "search" ? name : [],
   );

@@ -110,8 +110,8 @@ export class TranslatedProof {
   }
 
   /** Restates an activity or a reason. */
-  text(clause: string): string {
-    return restateClause(clause, this.translation);
+  text(clause: string, cause?: ProofVerdict["cause"]): string {
+    return restateClause(clause, this.translation, cause);
   }
 
   scope({ every }: Pick<ProofResult, "every">): Scope {
@@ -122,11 +122,15 @@ export class TranslatedProof {
 
   /** Returns why no proof of the translation for this range counts for the model. */
   doubt(range: EveryRange | undefined): string | undefined {
-    if (this.choices === "first" || this.choices === "last") return trueAsChecked(this.model, this.translation);
+    if (this.#hasFixedChoices) return trueAsChecked(this.model, this.translation);
     if (cutConditions(range, this.#symbolic, this.#cuts).some(({ allowsAllLarge }) => !allowsAllLarge))
       return "the proof does not cover all numbers that can be chosen";
     this.#confirmation ??= this.#confirm();
     return this.#confirmation.difference;
+  }
+
+  get #hasFixedChoices(): boolean {
+    return this.choices === "first" || this.choices === "last";
   }
 
   get #cuts(): readonly string[] {
@@ -147,7 +151,7 @@ export class TranslatedProof {
    * @param range that of the prover's result
    */
   verdict(verdict: ProofVerdict, claim: string | undefined, range: EveryRange | undefined): ProofVerdict {
-    const { status, reason, refusal, uses = [], usesLemmas, noInitialState, mayBeEmpty } = verdict;
+    const { status, reason, cause, refusal, uses = [], usesLemmas, noInitialState, mayBeEmpty } = verdict;
     if (status === "fails") {
       const replays = cached(this.#replays, claim, () => new Map<object, ProofVerdict>());
       return cached(replays, verdict.trace ?? verdict, () => this.#replay(verdict, claim));
@@ -159,13 +163,15 @@ export class TranslatedProof {
     if (status === "undecided")
       return {
         status,
-        reason: reason && this.#reason(reason),
+        reason: reason && this.#reason(reason, cause),
+        cause,
         counterexample,
         ...(verdict.obstacle && { obstacle: this.#obstacle(verdict.obstacle, claim) }),
         ...(verdict.waitsFor && { waitsFor: verdict.waitsFor.map((id) => nameOf(id, this.translation) ?? id) }),
       };
     const doubt = this.doubt(range);
-    if (doubt !== undefined) return { status: "undecided", reason: doubt };
+    if (doubt !== undefined)
+      return { status: "undecided", reason: doubt, ...(this.#hasFixedChoices && { cause: "other choice" }) };
     const ofProver = (verdict.unconfirmed ?? []).map((id) => nameOf(id, this.translation) ?? id);
     const unconfirmed = [...new Set([...ofProver, ...(this.#confirmation?.unconfirmed ?? [])])];
     const names = [...new Set(uses.flatMap((id) => nameOf(id, this.translation) ?? []))];
@@ -190,11 +196,9 @@ export class TranslatedProof {
     return { step: step && nameOf(step, this.translation), conjunct: span && { text: quote(span, this.model), span } };
   }
 
-  #reason(clause: string): string {
-    const text = this.text(clause);
-    return this.choices === "unique" || clause === "a step ends in an error"
-      ? text
-      : withEveryChoice(text, this.model, this.translation);
+  #reason(clause: string, cause: ProofVerdict["cause"]): string {
+    const text = this.text(clause, cause);
+    return this.choices === "unique" || cause === "error" ? text : withEveryChoice(text, this.model, this.translation);
   }
 
   #replay(verdict: ProofVerdict, claim: string | undefined): ProofVerdict {

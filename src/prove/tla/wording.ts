@@ -1,8 +1,9 @@
 /* Restates what the prover and the compiler say about a translation in the terms of its module. */
+import { type Cause, causeOf } from "../../base/cause.js";
 import { type Diagnostic, joinList } from "../../base/diagnostic.js";
 import { isInside, type Span } from "../../base/source.js";
 import type { TlaModel } from "../../tla/engine/model.js";
-import { NO_TLA_BOUND, UNBOUNDED } from "../result.js";
+import type { ProofVerdict } from "../result.js";
 import { cannotTake } from "./errors.js";
 import { ANY_CHOICE, type Site, type Translation } from "./translate/translation.js";
 
@@ -42,9 +43,12 @@ export function restateCondition(condition: string, translation: Translation): s
   return condition.replaceAll(/not in\b|\w+|[=!]=/g, restate);
 }
 
-/** Restates an activity or a reason. */
-export function restateClause(clause: string, translation: Translation): string {
-  if (clause.startsWith(UNBOUNDED)) return NO_TLA_BOUND;
+const NO_BOUND =
+  "a sequence that is filtered, folded or inside a set needs a proved bound on its length, of at most 32";
+
+/** Restates an activity, or a reason with its cause. */
+export function restateClause(clause: string, translation: Translation, cause?: ProofVerdict["cause"]): string {
+  if (cause === "no bound") return NO_BOUND;
   const restateSize = (size: string, before: string, after = ""): string => {
     const values = [...size.matchAll(/(\w+)( = -?\d+)/g)].flatMap(
       ([, id = "", value = ""]) => integerOf(id, translation)?.concat(value) ?? [],
@@ -57,24 +61,26 @@ export function restateClause(clause: string, translation: Translation): string 
     .replaceAll(/`(\w+)`/g, (_, id: string) => `\`${nameOf(id, translation) ?? id}\``);
 }
 
-/** What the messages that quote `.steps` mean. */
-const CONSTRUCTS: readonly (readonly [message: RegExp, what: string])[] = [
-  [/inside the keys of a map/, "sets, functions or sequences of varying size as elements of a domain"],
-  [/keys contain sequences/, "a function whose domain has sequences of any length"],
-  [/the subsets of a set whose/, "`SUBSET` of a set of unbounded size, whose elements contain sets or sequences"],
-  [/the size of a set whose/, "`Cardinality` of a set of unbounded size"],
-  [/(sum|`fold`).*cannot be listed/, "a sum, a fold or a recursion over a set of unbounded size"],
-  [/in this place, of a set whose/, "a `CHOOSE`, a minimum or a maximum in this place, over a set of unbounded size"],
-  [/`.*cannot be listed/, "this operation on a set of unbounded size"],
-  [/in a bound/, "a range with this bound for every value of the constants"],
-  [/types that meet here/, "functions or sets whose domains agree only for some values of the constants"],
-  [/range of .* cannot be determined/, "constants for which it finds no least values that satisfy each `ASSUME`"],
-];
+/** What the errors that quote `.steps` mean, by their cause or their code. */
+const CONSTRUCTS: Partial<Record<Cause | `E${number}`, string>> = {
+  "collection in a key": "sets, functions or sequences of varying size as elements of a domain",
+  "sequence in a key": "a function whose domain has sequences of any length",
+  "subsets of unlisted set": "`SUBSET` of a set of unbounded size, whose elements contain sets or sequences",
+  "size of unlisted set": "`Cardinality` of a set of unbounded size",
+  "fold of unlisted set": "a sum, a fold or a recursion over a set of unbounded size",
+  "choice from unlisted set": "a `CHOOSE`, a minimum or a maximum in this place, over a set of unbounded size",
+  "unlisted set": "this operation on a set of unbounded size",
+  E1311: "a range with this bound for every value of the constants",
+  E1312: "functions or sets whose domains agree only for some values of the constants",
+  E1321: "constants for which it finds no least values that satisfy each `ASSUME`",
+};
 
 /** Restates an error of the compiler or the encoder. Its span is one of the module's file table. */
-export function restateRefusal({ message, span }: Diagnostic, translation: Translation): Diagnostic {
+export function restateRefusal(refusal: Diagnostic, translation: Translation): Diagnostic {
+  const { code, message, span } = refusal;
+  // A message that quotes no code is true of both languages.
   const what =
-    CONSTRUCTS.find(([pattern]) => pattern.test(message))?.[1] ??
+    CONSTRUCTS[causeOf(refusal) ?? (code as `E${number}`)] ??
     /^`prove` cannot encode ([^`]*)$/.exec(message)?.[1] ??
     "these values, for which it finds no types";
   const isVarying = translation.constants.some(({ kind }) => kind !== "cut");
@@ -88,11 +94,9 @@ export function restateRefusal({ message, span }: Diagnostic, translation: Trans
   return cannotTake(what, (site ?? declared.find((each) => each.id === id))?.span, hint);
 }
 
-export const TRUE_AS_CHECKED = "it is true for TLC's choice";
-
 /** The reason for a claim that is proved only with the candidates that a check takes. */
 export function trueAsChecked(model: TlaModel, translation: Translation): string {
-  return `${TRUE_AS_CHECKED}, but not proved for every other candidate of ${choicesOf(model, translation)}`;
+  return `it is true for TLC's choice, but not proved for every other candidate of ${choicesOf(model, translation)}`;
 }
 
 export function withEveryChoice(reason: string, model: TlaModel, translation: Translation): string {

@@ -90,7 +90,7 @@ export interface ClaimJson
 export interface FaultJson
   extends Omit<Fault, "span" | "isOverlap" | "isUnmet" | "hasSentence">,
     At,
-    Omit<FaultResult, "fault" | "trace" | "choices"> {
+    Omit<FaultResult, "fault" | "subject" | "trace" | "choices"> {
   readonly trace: TraceJson;
   readonly choices: ChoicesJson | undefined;
 }
@@ -231,7 +231,7 @@ export function toRemarksJson(remarks: readonly Remark[], source: Source | undef
 }
 
 export function toFaultJson(
-  { fault: { span, isOverlap, isUnmet, hasSentence, ...fault }, trace, choices, ...place }: FaultResult,
+  { fault: { span, isOverlap, isUnmet, hasSentence, ...fault }, subject, trace, choices, ...place }: FaultResult,
   source: Source | undefined,
 ): FaultJson {
   return {

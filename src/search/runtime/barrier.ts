@@ -116,19 +116,27 @@ export function finishPhase(views: MemoryViews): void {
   if (Atomics.sub(words, index(barrierCell.busy), 1) === 1) Atomics.notify(words, index(barrierCell.busy));
 }
 
+/** The errors that the first worker tells apart. The cell `failed` holds the index plus one. */
+const FAILURES = ["other", "unsupported", "disk", "range"] as const;
+
+export interface Failure {
+  readonly kind: (typeof FAILURES)[number];
+  readonly text: string;
+}
+
 /** Reports that this worker has failed, and stops the others. Only the first failure is kept. */
-export function reportFailure(views: MemoryViews, error: unknown): void {
+export function reportFailure(views: MemoryViews, failure: Failure): void {
   const { words, bytes } = views;
-  if (Atomics.exchange(words, index(barrierCell.failed), 1) !== 0) return;
-  const text = new TextEncoder().encode(String(error)).subarray(0, CELLS_END - barrierCell.errorText);
+  if (Atomics.compareExchange(words, index(barrierCell.failed), 0, FAILURES.indexOf(failure.kind) + 1) !== 0) return;
+  const text = new TextEncoder().encode(failure.text).subarray(0, CELLS_END - barrierCell.errorText);
   bytes.set(text, barrierCell.errorText);
   words[index(barrierCell.errorLength)] = text.length;
   Atomics.store(words, index(barrierCell.stop), 1);
 }
 
-export function failureOf(views: MemoryViews): string | undefined {
-  if (Atomics.load(views.words, index(barrierCell.failed)) === 0) return undefined;
-  return new TextDecoder().decode(
-    views.bytes.slice(barrierCell.errorText, barrierCell.errorText + views.get(barrierCell.errorLength)),
-  );
+export function failureOf(views: MemoryViews): Failure | undefined {
+  const kind = FAILURES[Atomics.load(views.words, index(barrierCell.failed)) - 1];
+  if (kind === undefined) return undefined;
+  const text = views.bytes.slice(barrierCell.errorText, barrierCell.errorText + views.get(barrierCell.errorLength));
+  return { kind, text: new TextDecoder().decode(text) };
 }

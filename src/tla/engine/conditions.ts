@@ -1,3 +1,4 @@
+import { faultPlace } from "../../base/claims.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import type { CheckResult, Explanation, FaultResult } from "../../engine/result.js";
@@ -36,7 +37,7 @@ export function checkPostconditions(
   const { postconditions } = machine.spec;
   const failure = (fault: Fault, name: string): FaultResult => {
     const trace = { language: "tla", states: [], variables: [] } as const;
-    return { fault, during: `postcondition ${name}`, step: undefined, trace };
+    return { fault, ...faultPlace({ kind: "postcondition", name }), step: undefined, trace };
   };
   const missed = neverTrue(machine).map(({ name, expr: { span } }) =>
     failure(

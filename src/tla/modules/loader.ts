@@ -1,3 +1,4 @@
+import { withCause } from "../../base/cause.js";
 import { type Diagnostic, error, isError, joinCode, suggestionHint } from "../../base/diagnostic.js";
 import { limits } from "../../base/limits.js";
 import type { PlusCalChoice, PlusCalUsed } from "../../base/pluscal.js";
@@ -281,9 +282,11 @@ export class Loader {
   #reportMissing({ text, span }: ast.Name, problems: Problems): void {
     const { folders = [] } = this.finder;
     const where = folders.length === 0 ? "beside the spec" : `in ${joinCode(folders)}`;
-    problems.report(codes.module, span, `cannot find the module \`${text}\``, {
+    const similar = suggestionHint(text, STANDARD_NAMES);
+    const missing = error(codes.module, span, `cannot find the module \`${text}\``, {
       notes: [{ message: `it is not built in, and there is no file \`${text}.tla\` ${where}` }],
-      hint: suggestionHint(text, STANDARD_NAMES) ?? "add the folder that has the file with `--library DIR`",
+      hint: similar ?? "add the folder that has the file with `--library DIR`",
     });
+    problems.add(withCause(missing, similar === undefined ? "missing module" : undefined));
   }
 }

@@ -1,4 +1,5 @@
 import { cached } from "../../base/cached.js";
+import { faultPlace } from "../../base/claims.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type { Datum } from "../../engine/datum.js";
@@ -88,7 +89,8 @@ export class TlcView {
         const fault = resultOrFault(atoms.code(atom));
         if (typeof fault === "boolean" || fault.kind !== "unassigned") continue;
         const states = trace.states.slice(0, at + 1);
-        return { fault, during: `property ${property.name}`, step: undefined, trace: { ...trace, states } };
+        const place = faultPlace({ kind: "property", name: property.name });
+        return { fault, ...place, step: undefined, trace: { ...trace, states } };
       }
     }
     return undefined;

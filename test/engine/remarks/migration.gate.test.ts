@@ -117,3 +117,17 @@ it("only the migration names the old members", () => {
   );
   expect(found).toEqual(["src/engine/remarks/migration.ts"]);
 });
+
+it.each([
+  ["invariant Mutex", { kind: "invariant", name: "Mutex" }],
+  ["step invariant I!Grows", { kind: "step invariant", name: "I!Grows" }],
+  ["always possible Home", { kind: "always possible", name: "Home" }],
+  ["postcondition Accepted", { kind: "postcondition", name: "Accepted" }],
+  ["done when", { kind: "done when", name: "" }],
+  ["the initial values", undefined],
+  ["a step", undefined],
+])("a stored error in `%s` gets its subject", (during, subject) => {
+  const fault = { kind: "range", message: "m", span, parts: [] } as const;
+  const { faults } = migrated({ faults: [{ fault, during, step: undefined, trace: { states: [], variables: [] } }] });
+  expect(faults.map((each) => each.subject)).toEqual([subject]);
+});

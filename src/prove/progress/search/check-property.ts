@@ -1,3 +1,4 @@
+import { isFaultOf } from "../../../base/claims.js";
 import type { CheckResult } from "../../../engine/result.js";
 import type { Model } from "../../../steps/model.js";
 import { grantProvedBySearch } from "../../check/grant-proved.js";
@@ -62,7 +63,7 @@ function verdictOf(result: CheckResult, name: string, isLimit: Unbounded["isLimi
   // A branch with an error is missing from the graph, so its state could pass for a stop.
   const [fault] = result.faults;
   if (fault !== undefined) {
-    const isOfClaim = fault.during === `property ${name}` && !isLimit(fault.fault);
+    const isOfClaim = isFaultOf(fault, { kind: "property", name }) && !isLimit(fault.fault);
     return isOfClaim ? { status: "fails", trace: fault.trace, fault } : undefined;
   }
   const failed = result.claims.find((each) => each.name === name && each.status === "fails");

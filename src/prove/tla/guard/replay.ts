@@ -1,3 +1,4 @@
+import { faultPlace } from "../../../base/claims.js";
 import { present } from "../../../base/present.js";
 import { faultResult } from "../../../check/outcome/trace.js";
 import type { Engine } from "../../../engine/engine.js";
@@ -145,8 +146,7 @@ export class Replay {
       original.loops.begin({ ...listing, partial: "none" });
       const fault = original.truthOf(index, state, after);
       if (typeof fault === "boolean") continue;
-      if (!isLimit(fault))
-        return { fault: { fault, during: `${claim.kind} ${claim.name}`, step: undefined, trace: this.trace } };
+      if (!isLimit(fault)) return { fault: { fault, ...faultPlace(claim), step: undefined, trace: this.trace } };
       limit = fault;
     }
     throw new NotReplayed(`the evaluator does not find \`${claim.name}\` false at its end`, limit);

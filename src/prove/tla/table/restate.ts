@@ -90,9 +90,9 @@ function restateRow(row: TableRow, table: ProofTable, proof: TranslatedProof): T
     proof.translation.constants.every(({ kind }) => kind !== "cut") &&
     proof.doubt(table.every) === undefined;
   const cells = row.cells.map((cell, column): TableCell => {
-    const { status, reason, refusal, firstState } = cell;
+    const { status, reason, cause, refusal, firstState } = cell;
     if (refusal) return undecided(reasonOf(refusedVerdict(proof.refusal(refusal)), proof));
-    if (status !== "broken") return { status, reason: reason && proof.text(reason) };
+    if (status !== "broken") return { status, reason: reason && proof.text(reason, cause) };
     if (table.activity !== undefined) return { status };
     const counterexample = cell.counterexample && proof.counterexample(cell.counterexample, id);
     if (column === 0 ? !violation : !counterexample) return undecided(reasonOf(verdict, proof));

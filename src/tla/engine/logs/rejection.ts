@@ -116,7 +116,7 @@ function isAboutProgress({ machine, main }: LogProgress, { status, kind, trace }
 }
 
 /** True for a false postcondition that reads the counters or the registers of the search. */
-function isAboutSearch({ evaluator, spec }: Machine, { fault, during }: FaultResult): boolean {
-  const own = spec.postconditions.find(({ name }) => during === `postcondition ${name}`);
+function isAboutSearch({ evaluator, spec }: Machine, { fault, subject }: FaultResult): boolean {
+  const own = spec.postconditions.find(({ name }) => subject?.kind === "postcondition" && subject.name === name);
   return fault.kind === "assert" && own !== undefined && evaluator.usesRegisters(evaluator.term(own.expr));
 }

@@ -1,11 +1,14 @@
 import { type CallError, callError } from "../../../base/call-error.js";
+import { withCause } from "../../../base/cause.js";
 import type { Diagnostic } from "../../../base/diagnostic.js";
 
 /* The errors end the check without a verdict: they say nothing about the spec. */
 
 export function noHost(what: string): CallError {
   const hint = "in a terminal, use `everystep check`; in a program, use `checkFile`, or give `compileTla` a `host`";
-  return callError("E1441", `${what} is not available here, as in any browser`, hint);
+  const error = callError("E1441", `${what} is not available here, as in any browser`, hint);
+  withCause(error.diagnostic, "no host");
+  return error;
 }
 
 export function notRecorded(what: string): CallError {
