@@ -128,6 +128,8 @@ export interface TransitionSystem<S> {
   successors(state: S, visitor: StepVisitor<S>): void;
   hash(state: S): number;
   equals(left: S, right: S): boolean;
+  /** True if a variable differs. Under a `VIEW`, such states can be equal. */
+  haveOtherValues?(left: S, right: S): boolean;
   /** Evaluate a predicate by its index, from 0 to one less than the number above. */
   invariant(index: number, state: S): Truth;
   reachable(index: number, state: S): Truth;

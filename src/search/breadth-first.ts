@@ -224,8 +224,9 @@ class Expansion<S> implements StepVisitor<S> {
     this.counter.add(transition);
     search.taken[transition] = (search.taken[transition] ?? 0) + 1;
     const to = search.addStep(this.#state as S, successor ?? next, next, this.#from, this.branches++);
-    const isChange =
+    const isOther =
       successor === undefined ? to !== this.#from : !search.system.equals(successor, search.store.state(this.#from));
+    const isChange = isOther || search.system.haveOtherValues?.(successor ?? next, this.#state as S);
     if (isChange) search.changed[transition] = (search.changed[transition] ?? 0) + 1;
     return to !== undefined;
   }

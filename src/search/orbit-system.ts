@@ -56,6 +56,10 @@ export class OrbitSystem<S> implements TransitionSystem<S> {
     return this.original.equals(left, right);
   }
 
+  haveOtherValues(left: S, right: S): boolean {
+    return this.original.haveOtherValues?.(left, right) === true;
+  }
+
   invariant(index: number, state: S): Truth {
     return this.original.invariant(index, state);
   }

@@ -186,6 +186,10 @@ export class TlaSystem implements TransitionSystem<State> {
     );
   }
 
+  haveOtherValues(left: State, right: State): boolean {
+    return !haveSameValues(left.values, right.values);
+  }
+
   invariant(index: number, state: State): Truth {
     const { effects } = this.#machine;
     effects.pending = state.identity?.excluded ? undefined : "found";
