@@ -10,7 +10,7 @@ import { rolldown } from "rolldown";
 
 const USAGE = `usage: node scripts/compare-with-tlc.mjs CLASSPATH KIND [first seed] [number of modules]
 
-KIND is temporal, instances, errors or effects.
+KIND is temporal, instances, errors, effects or views.
 CLASSPATH is tla2tools.jar, or a list of jars and folders. \`instances\` also needs the CommunityModules in it.`;
 
 /** The file of each generator in test/tla/, and how it makes the model of a seed. */
@@ -19,6 +19,7 @@ const GENERATORS = new Map([
   ["instances", ["random/modules.ts", (generator, seed) => generator.randomTwins(seed)]],
   ["errors", ["random/hazards.ts", (generator, seed) => ({ model: generator.randomHazards(seed, "errors") })]],
   ["effects", ["random/hazards.ts", (generator, seed) => ({ model: generator.randomHazards(seed, "effects") })]],
+  ["views", ["random/views.ts", (generator, seed) => ({ model: generator.randomViews(seed) })]],
 ]);
 
 const [classPath = "", kind, first = "0", count = "100"] = process.argv.slice(2);
@@ -121,7 +122,8 @@ async function runEverystep(files, engine, onProfile) {
   const options = { name: "M.tla", config: file("M.cfg"), findModule, staysInConstraints: true };
   const printed = [];
   const asTlc = hasHazards && { countsWitnesses: true, onPrint: (text) => printed.push(text) };
-  const { model, diagnostics } = compileTla(files["M.tla"], { ...options, ...asTlc });
+  const keys = { symmetry: "trusted", hasFlatKeys: true };
+  const { model, diagnostics } = compileTla(files["M.tla"], { ...options, ...asTlc, ...keys });
   if (model === undefined) return { status: "error", reason: diagnostics[0].message };
   const result = await check(model, { engine, continue: !hasHazards, onProfile });
   const { status, faults, counts, claims } = result;

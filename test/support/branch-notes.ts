@@ -13,7 +13,7 @@ export function moduleOf(body: string, config = "", countsWitnesses = false): Ou
     "M.tla": `---- MODULE M ---- EXTENDS Naturals, FiniteSets, TLC ${body}\n====`,
     "M.cfg": `${config.includes("SPECIFICATION") ? "" : "INIT Init NEXT Next"} CHECK_DEADLOCK FALSE ${config}`,
   };
-  return modelOf(files, countsWitnesses);
+  return modelOf(files, { countsWitnesses });
 }
 
 /** Returns the notes on branches, each after its line. */

@@ -1,4 +1,5 @@
 import { claimKinds, FALSE, FAULT } from "../../engine/abi/abi.js";
+import { Unsupported } from "../../engine/abi/unsupported.js";
 import type { Engine } from "../../engine/engine.js";
 import { type Fault, type Truth, visitBranches } from "../../engine/transition-system.js";
 import { OrbitSystem } from "../../search/orbit-system.js";
@@ -52,7 +53,7 @@ export class LoweredGuard<S> implements SearchListener {
   }
 
   onError(number: number, branch: number, transition: number, location: number): boolean {
-    if (number < 0) throw difference("the initial states");
+    if (number < 0) throw new Unsupported("an initial state whose key only the evaluator can compute", undefined);
     const state = this.#search.state(number);
     const evaluate = (): Truth => {
       let found: Truth = true;
@@ -82,7 +83,9 @@ export class LoweredGuard<S> implements SearchListener {
   }
 
   /** The search has checked this state and its steps. So a claim that has no violation yet must be true there. */
-  onSample({ values, successors }: Expansion): void {
+  onSample({ values, hasWrongKey, successors }: Expansion): void {
+    // A wrong key loses states, and nothing else would show that.
+    if (hasWrongKey || successors?.some((each) => each.hasWrongKey)) throw difference("a key");
     const engine = this.#engine;
     const { system } = engine;
     const { violations, violatingSteps } = this.#search.verdicts;

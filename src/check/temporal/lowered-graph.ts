@@ -46,14 +46,15 @@ function hasSameTruths<S>({ property, tables, decode }: LoweredGraph<S>, number:
   return tables.every(({ atom, truths }) => property.truth(atom, state, undefined) === (truths.at(number) === TRUE));
 }
 
-/** The actor of a step depends only on its two states. Stuttering steps do not count. */
+/** The actor of a step depends only on its two states. Stuttering steps do not count, and a key stands for a target. */
 function hasSameSteps<S>({ graph, engine, semantics, decode }: LoweredGraph<S>, number: number): boolean {
-  const textOf = (state: S): string => JSON.stringify(engine.values(state));
+  // A decoded state lacks the mark of a step that a constraint forbids.
+  const hashOf = (state: S): number => engine.system.hash(engine.stateOf(engine.values(state)));
   const state = decode(number);
-  const stuttering = `0 ${textOf(state)}`;
+  const stuttering = `0 ${hashOf(state)}`;
   const [built, evaluated] = [new Set([stuttering]), new Set([stuttering])];
   for (let step = graph.offsets.at(number); step < graph.offsets.at(number + 1); step++)
-    built.add(`${graph.actors.at(step)} ${textOf(decode(graph.targets.at(step)))}`);
-  semantics.steps(state, (next, _, actor) => evaluated.add(`${actor} ${textOf(next)}`).size > 0);
+    built.add(`${graph.actors.at(step)} ${hashOf(decode(graph.targets.at(step)))}`);
+  semantics.steps(state, (next, _, actor) => evaluated.add(`${actor} ${hashOf(next)}`).size > 0);
   return built.size === evaluated.size && [...built].every((step) => evaluated.has(step));
 }

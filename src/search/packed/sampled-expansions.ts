@@ -1,7 +1,6 @@
 import type { StateStorage } from "../../engine/abi/abi.js";
-import type { Datum } from "../../engine/datum.js";
 import { nodesOf } from "./interned-nodes.js";
-import { type Expansion, MAX_SAMPLED_BRANCHES } from "./search-listener.js";
+import { type Expansion, MAX_SAMPLED_BRANCHES, type SampledState } from "./search-listener.js";
 import type { SearchContext } from "./slow-path.js";
 import { own } from "./worker/memory-map.js";
 
@@ -40,8 +39,8 @@ export class SampledExpansions {
       numbers.add(inside);
     }
     for (const number of numbers) {
-      const values = this.#valuesOf(foundStates.wordsOf(number));
-      listener.onSample?.({ values, successors: this.#isExcluded(number) ? undefined : this.#successorsOf(number) });
+      const state = this.#describe(foundStates.wordsOf(number));
+      listener.onSample?.({ ...state, successors: this.#isExcluded(number) ? undefined : this.#successorsOf(number) });
     }
   }
 
@@ -51,8 +50,9 @@ export class SampledExpansions {
     return row[0] !== 0;
   }
 
-  #valuesOf(state: Uint32Array): readonly Datum[] {
-    return this.#storage.values(state, nodesOf(this.#context.workers));
+  #describe(state: Uint32Array): SampledState {
+    const [storage, nodes] = [this.#storage, nodesOf(this.#context.workers)];
+    return { values: storage.values(state, nodes), hasWrongKey: storage.hasRightKey?.(state, nodes) === false };
   }
 
   #successorsOf(number: number): Expansion["successors"] {
@@ -69,8 +69,8 @@ export class SampledExpansions {
     const excluded = workers.readExcluded();
     const successors = Array.from({ length: Math.min(count, MAX_SAMPLED_BRANCHES) }, (_, branch) => {
       const record = area.out + branch * plan.record;
-      const values = this.#valuesOf(new Uint32Array(views.words.subarray(record >>> 2, (record + plan.state) >>> 2)));
-      return { values, isInside: plan.constraints === 0 || worker.call.checkState(record, 0) !== 0 };
+      const state = this.#describe(new Uint32Array(views.words.subarray(record >>> 2, (record + plan.state) >>> 2)));
+      return { ...state, isInside: plan.constraints === 0 || worker.call.checkState(record, 0) !== 0 };
     });
     workers.restoreExcluded(excluded);
     return successors;

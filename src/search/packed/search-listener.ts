@@ -2,11 +2,16 @@ import type { Datum } from "../../engine/datum.js";
 
 export const MAX_SAMPLED_BRANCHES = 256;
 
-/** A state with its first `MAX_SAMPLED_BRANCHES` successors, as compiled code finds them. */
-export interface Expansion {
+export interface SampledState {
   readonly values: readonly Datum[];
+  /** See `StateStorage.hasRightKey`. */
+  readonly hasWrongKey: boolean;
+}
+
+/** A state with its first `MAX_SAMPLED_BRANCHES` successors, as compiled code finds them. */
+export interface Expansion extends SampledState {
   /** Undefined if the state is outside a constraint. */
-  readonly successors: readonly { readonly values: readonly Datum[]; readonly isInside: boolean }[] | undefined;
+  readonly successors: readonly (SampledState & { readonly isInside: boolean })[] | undefined;
 }
 
 /** Receives the events of a search in its order. A method that returns true ends the search. */

@@ -141,6 +141,11 @@ function compileCommutingView(machine: Machine, orbits: Orbits | undefined): Vie
   return { keyOf, isEvaluated: places.includes(-1) };
 }
 
+/** Returns the parts of a view that are no tuples. Two views are equal just if all these parts are. */
+export function leavesOf(evaluator: Evaluator, view: Named): readonly Term[] {
+  return split(evaluator, evaluator.term(view.expr)).leaves.map(({ term }) => term);
+}
+
 /** Takes nested tuples apart. `variable` is the index of the variable that a leaf is, or -1. */
 function split(evaluator: Evaluator, whole: Term) {
   const { spec } = evaluator;

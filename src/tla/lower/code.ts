@@ -29,6 +29,8 @@ export interface TypedSpec {
   readonly machine: Machine;
   readonly program: Program;
   readonly layout: Layout;
+  /** True if the first 64 bits of a packed state identify it. */
+  readonly isKeyed?: boolean;
   readonly probes: readonly LoweredProbe[];
   /** True if a step that changes no cell can neither violate a claim nor meet a probe. */
   readonly maySkipStuttering: boolean;

@@ -29,6 +29,7 @@ export function compileLowered(lowered: LoweredCode, options: CompileLoweredOpti
   const claims = claimIndicesOf(lowered);
   return {
     words: layout.packed,
+    keyWords64: lowered.isKeyed ? 1 : undefined,
     transitions: machine.transitions.length,
     invariants: claims.invariants.length,
     reachables: 0,

@@ -33,6 +33,7 @@ const BODY = String.raw`CONSTANT P VARIABLES sent, log, n
                    /\ log' = IF kind = "put" THEN Append(log, n < -3) ELSE log
   Next == \E p \in P, kind \in {"put", "get"} : Send(p, kind)
   Short == Len(log) < 7
+  Seen == <<sent, n>>
   Calm == n' > -7 \/ Len(log') # 3`;
 const letters = (config = "") => modelOf(BODY, `CONSTANT P = {a, b, c} CHECK_DEADLOCK FALSE INVARIANT Short ${config}`);
 
@@ -83,7 +84,9 @@ async function save(config: string, options: CheckOptions): Promise<Saved> {
 /** Such a search makes no attempt to unroll. */
 const savedLate = (saved: Saved) => ({ ...restored(saved), seconds: 2 });
 
-describe.each(["", "SYMMETRY Perms ACTION_CONSTRAINT Calm"])("an interned search: %s", (config) => {
+const REDUCED = "SYMMETRY Perms ACTION_CONSTRAINT Calm";
+
+describe.each(["", REDUCED, "VIEW Seen", `${REDUCED} VIEW Seen`])("an interned search: %s", (config) => {
   let expected: unknown;
 
   async function expectResult(options: CheckOptions): Promise<void> {

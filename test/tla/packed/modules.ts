@@ -25,6 +25,8 @@ export function modelOf(body: string, config: string, options: Partial<CompileTl
 
 /** The rules of `everystep tlc`: the search under a view decides, and none without it follows. */
 export const TRUSTED_VIEW = { staysInConstraints: true };
+/** It also trusts a `SYMMETRY`. */
+export const RULES_OF_TLC = { ...TRUSTED_VIEW, symmetry: "trusted", hasFlatKeys: true } as const;
 
 /** A result without what depends on the engine or the machine. */
 export function comparable(result: CheckResult): unknown {

@@ -4,7 +4,7 @@ import { present } from "../../../src/base/present.js";
 import type { CompiledModel } from "../../../src/engine/abi/abi.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
 import type { TransitionSystem, Truth } from "../../../src/engine/transition-system.js";
-import { compileTla } from "../../../src/languages/tla/index.js";
+import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
 import { tla } from "../../../src/languages/tla/language.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import type { State } from "../../../src/tla/engine/state.js";
@@ -26,10 +26,10 @@ export interface Compared {
 
 const MAX_WIDENINGS = 2;
 
-export function modelOf(files: RandomModel, countsWitnesses = false): TlaModel {
+export function modelOf(files: RandomModel, rules: Partial<CompileTlaOptions> = {}): TlaModel {
   const file = (name: string) => (files[name] === undefined ? undefined : { name, text: files[name] });
   const options = { name: "M.tla", config: present(file("M.cfg")), findModule: (name: string) => file(`${name}.tla`) };
-  const { model, diagnostics } = compileTla(present(files["M.tla"]), { ...options, countsWitnesses });
+  const { model, diagnostics } = compileTla(present(files["M.tla"]), { ...options, ...rules });
   if (model === undefined) throw new Error(`refused: ${diagnostics[0]?.message}`);
   return model as TlaModel;
 }

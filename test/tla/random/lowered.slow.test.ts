@@ -2,10 +2,12 @@ import { describe, expect, test } from "vitest";
 import { cached } from "../../../src/base/cached.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
 import { CODES, type Code, checkForced } from "../../check/lowered/both.js";
+import { RULES_OF_TLC } from "../packed/modules.js";
 import type { RandomModel } from "../temporal/random-temporal.js";
 import { type Compared, compareLowered, modelOf } from "./compare-lowered.js";
 import { randomTwins } from "./modules.js";
 import { randomOperatorModule } from "./operator-modules.js";
+import { randomViews } from "./views.js";
 
 /* `MODULES=2000 npx vitest run test/tla/random/lowered` compares more modules. A few take minutes to unroll. */
 
@@ -35,7 +37,9 @@ describe.each(CODES)("%s", (code) => {
   const isInterned = code === "interning";
   const results = new Map<number, Compared | Unsupported>();
   const resultOf = (seed: number) =>
-    cached(results, seed, () => compareLowered(modelOf(filesOf(seed, code), seed % 3 === 0), isInterned));
+    cached(results, seed, () =>
+      compareLowered(modelOf(filesOf(seed, code), { countsWitnesses: seed % 3 === 0 }), isInterned),
+    );
 
   describe.each(["typed", "ill-typed", "trap", "instances", "log"])("random modules: %s", (flavour) => {
     const seeds = [...SEEDS, ...LOG_SEEDS].filter((seed) => flavourOf(seed) === flavour);
@@ -61,5 +65,15 @@ describe.each(CODES)("%s", (code) => {
 
   test.each(SEEDS.filter((seed) => seed % 20 < 2))("a check of seed %i is the same without lowering", async (seed) => {
     await checkForced(() => modelOf(filesOf(seed, code)), { continue: true }, code);
+  });
+});
+
+describe.each([
+  ["check", {}],
+  ["tlc", RULES_OF_TLC],
+])("random views by the rules of %s", (_, rules) => {
+  test.each(SEEDS)("interned code has the result of seed %i", async (seed) => {
+    const { engine } = await checkForced(() => modelOf(randomViews(seed), rules), { continue: true }, "interning");
+    expect(engine.isLowered).toBe(true);
   });
 });

@@ -2,13 +2,13 @@ import { afterEach, describe, expect, test, vi } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
 import type { Outline } from "../../../src/engine/outline.js";
-import { compileTla } from "../../../src/languages/tla/index.js";
 import { Actors } from "../../../src/tla/temporal/actors.js";
 import { Atoms } from "../../../src/tla/temporal/atoms.js";
 import { CODES, type Code } from "../../check/lowered/both.js";
 import { useSmallBatches } from "../../support/small-batches.js";
-import { comparable, modelOf, statuses } from "../packed/modules.js";
-import { randomTemporalModel } from "./random-temporal.js";
+import { comparable, modelOf, statuses, TRUSTED_VIEW } from "../packed/modules.js";
+import { modelOf as modelOfFiles } from "../random/compare-lowered.js";
+import { type RandomModel, randomTemporalModel } from "./random-temporal.js";
 
 useSmallBatches();
 
@@ -47,16 +47,23 @@ Prop == ${property}`;
   return modelOf(body, "", { config: { name: "M.cfg", text: "SPECIFICATION Spec PROPERTY Prop" } });
 }
 
+async function compareRandom(files: RandomModel, code: Code): Promise<void> {
+  const { notLowered } = await compare(() => modelOfFiles(files, TRUSTED_VIEW), code);
+  const isExcused = code === "interning" && notLowered?.includes("`ENABLED` for the variables of an instance");
+  if (!isExcused) expect(notLowered).toBeUndefined();
+}
+
+const seeds = Array.from({ length: SEEDS }, (_, seed) => seed);
+const VIEWS = ["<<x, y>>", "<<x, f>>", "<<f, y, x % 2>>", "x + y", "vars"];
+
+test.each(seeds)("random module %i with fairness and a view", async (seed) => {
+  const files = randomTemporalModel(seed);
+  const text = present(files["M.tla"]).replace("====", `Seen == ${VIEWS[seed % VIEWS.length]}\n====`);
+  await compareRandom({ ...files, "M.tla": text, "M.cfg": `${files["M.cfg"]}VIEW Seen` }, "interning");
+});
+
 describe.each(CODES)("%s", (code) => {
-  test.each(Array.from({ length: SEEDS }, (_, seed) => seed))("random module %i with fairness", async (seed) => {
-    const files = randomTemporalModel(seed);
-    const file = (name: string) => ({ name, text: present(files[name]) });
-    const findModule = (name: string) => (name === "Abs" ? file("Abs.tla") : undefined);
-    const options = { name: "M.tla", config: file("M.cfg"), findModule, staysInConstraints: true };
-    const { notLowered } = await compare(() => present(compileTla(file("M.tla").text, options).model), code);
-    const isExcused = code === "interning" && notLowered?.includes("`ENABLED` for the variables of an instance");
-    if (!isExcused) expect(notLowered).toBeUndefined();
-  });
+  test.each(seeds)("random module %i with fairness", (seed) => compareRandom(randomTemporalModel(seed), code));
 
   test.each([
     ["\\A k \\in 0..39 : WF_vars(Move(k))", "[]<>(x = 39)", "holds"],

@@ -22,6 +22,7 @@ import { ALWAYS, Writer } from "../terms/index.js";
 import { action, enabled, type Goal, isSolved, marking, successors } from "./actions.js";
 import { decode, describeWord, resolved } from "./constants.js";
 import { Frame, type Translation, Unit } from "./frame.js";
+import type { StateKeys } from "./keys.js";
 import { depth } from "./procedures.js";
 import { FAILED, fail, halt, STOPPED, smallInteger, top } from "./runtime/nodes.js";
 import {
@@ -45,9 +46,9 @@ import {
 import { provideGroup } from "./symmetry.js";
 
 /*
- * Lowers a spec to code over interned values (docs/internals/lowering.md). A state has a word for each variable, and
- * with an `ACTION_CONSTRAINT` one for `Identity.dropped`. The typed program has only these words: its predicates stand
- * for terms, which are compiled when a module is written.
+ * Lowers a spec to code over interned values (docs/internals/lowering.md). A state has its key, if any, a word for each
+ * variable, and with an `ACTION_CONSTRAINT` one for `Identity.dropped`. The typed program has only these words: its
+ * predicates stand for terms, which are compiled when a module is written.
  */
 
 export interface InternedSpec {
@@ -55,6 +56,8 @@ export interface InternedSpec {
   /** The values of all initial states in a row. */
   readonly initial: Int32Array;
   readonly orbits: Orbits | undefined;
+  /** Defined if keys identify the states. */
+  readonly keys: StateKeys | undefined;
   /** Throws to end the work, also after a warning or an event in a constant. */
   poll(): void;
 }
@@ -65,10 +68,11 @@ const CALL_SIZE = 10;
 
 /** See `typedSpecOf`. */
 export function internedCode(spec: InternedSpec, claims: readonly number[], met: readonly number[]): LoweredCode {
-  const { machine, initial, orbits, poll } = spec;
+  const { machine, initial, orbits, keys, poll } = spec;
   const { evaluator, instances } = machine;
   const variables = machine.spec.variables.length;
-  const length = variables + Math.min(1, machine.spec.actionConstraints.length);
+  const first = keys?.words ?? 0;
+  const length = first + (keys?.rest ?? variables + Math.min(1, machine.spec.actionConstraints.length));
   const writer = new Writer(span);
   const truths = new Map<Expr, (frame: Frame) => Word>();
   const standingFor = (truth: (frame: Frame) => Word): Expr => {
@@ -86,7 +90,8 @@ export function internedCode(spec: InternedSpec, claims: readonly number[], met:
     holdsOnStuttering: () => false,
     isKeptBy: (at: number) => standingFor(({ now }) => differs(load(now + 4 * variables), smallInteger(at + 1))),
   };
-  const typed = typedSpecOf(parts, claims, met);
+  const unkeyed = typedSpecOf(parts, claims, met);
+  const typed = keys === undefined ? unkeyed : { ...unkeyed, layout: keys.inLayout(unkeyed.layout), isKeyed: true };
   const context = evaluator.plainContext();
   const translation: Translation = {
     context,
@@ -97,6 +102,8 @@ export function internedCode(spec: InternedSpec, claims: readonly number[], met:
   };
   const units = new WeakMap<ModuleContext, Unit>();
   const unitOf = (module: ModuleContext): Unit => present(units.get(module));
+  const frameAt = (module: ModuleContext, now: number, next: number | undefined): Frame =>
+    new Frame(unitOf(module), now + 4 * first, next && next + 4 * first);
   /** The search calls these functions. A full heap may have ended the last one anywhere. */
   const entry = (module: ModuleContext, results: 0 | 1, body: Word) => {
     const { defined, define } = declare(module, 0, results);
@@ -111,9 +118,9 @@ export function internedCode(spec: InternedSpec, claims: readonly number[], met:
     contextOf(target) {
       const module = contextOf(typed, target);
       units.set(module, new Unit(translation, module));
-      if (orbits !== undefined) provideGroup(module, orbits, context.run.heap, variables);
+      if (orbits !== undefined) provideGroup(module, orbits, context.run.heap);
       module.ownTruth = (predicate, now, next) => {
-        const truth = truths.get(predicate)?.(new Frame(unitOf(module), now, next));
+        const truth = truths.get(predicate)?.(frameAt(module, now, next));
         const result = (holds: Word): Word => inTurn(choice(halt.value, FAULT, holds), halt.set(0));
         return truth === undefined ? undefined : entry(module, 1, named(truth, result));
       };
@@ -122,10 +129,10 @@ export function internedCode(spec: InternedSpec, claims: readonly number[], met:
     writeInstance(at, f, branch) {
       const { context: module, code } = f;
       const instance = present(instances[at]);
-      const frame = new Frame(unitOf(module), module.frames.at(0), module.frames.at(1));
+      const frame = frameAt(module, module.frames.at(0), module.frames.at(1));
       const arms = { numbers: evaluator.arms, address: branch.arms };
       const goal = { frame, countsWitnesses: context.run.countsWitnesses, arms, assigned: new Set<never>() };
-      const end = writeEnd(machine, frame, branch);
+      const end = writeEnd(spec, frame, branch);
       const steps = stepsOf(instance, goal, end);
       const body = inTurn(top.set(0), depth.set(0), marking(armsAround(instance, evaluator), branch.arms, steps));
       code.call(entry(module, 0, body));
@@ -137,12 +144,16 @@ export function internedCode(spec: InternedSpec, claims: readonly number[], met:
     writeInitial(module, representative) {
       const words = unitOf(module).constants.describe(initial);
       const table = new Uint32Array((initial.length / variables) * length).fill(1);
-      for (const [at, word] of words.entries()) table[Math.floor(at / variables) * length + (at % variables)] = word;
-      const addresses = Array.from({ length: variables }, (_, at) => module.frames.at(0) + 4 * at);
-      const prepare = entry(module, 0, inTurn(...addresses.map((address) => store(address, resolved(load(address))))));
+      for (const [at, word] of words.entries())
+        table[Math.floor(at / variables) * length + first + (at % variables)] = word;
+      const now = module.frames.at(0) + 4 * first;
+      const body = Array.from({ length: variables }, (_, at) => store(now + 4 * at, resolved(load(now + 4 * at))));
+      if (keys !== undefined)
+        body.push(keys.write(unitOf(module), now), when(halt.value, drop(call(module.host.fault, -1, 0))));
+      const prepare = entry(module, 0, inTurn(...body));
       return writeInitial(table, module, representative, prepare);
     },
-    storage: () => storageOfWords(typed),
+    storage: () => storageOfWords(typed, keys),
   };
 }
 
@@ -160,14 +171,14 @@ function stepsOf({ term, general }: ActionInstance, goal: Goal, end: Callee): Wo
 }
 
 /** Writes the function that ends a branch, whose successor is in `frame.next`. */
-function writeEnd({ spec, evaluator }: Machine, frame: Frame, branch: Branch): Callee {
+function writeEnd({ machine: { spec, evaluator }, keys }: InternedSpec, frame: Frame, branch: Branch): Callee {
   const { module } = frame.unit;
   const next = present(frame.next);
   const key = `${branch.transition} ${branch.checkStep?.index}`;
   const emit = module.define(`emit ${key}`, [], ["i32"], (f) => {
     // A representative replaces the state in its frame.
     f.frame = module.frames.at(2);
-    f.copyState(next, f.frame);
+    f.copyState(module.frames.at(1), f.frame);
     f.code.block("none", (end) => endBranch(f, { ...branch, arms: undefined, next: end }));
     f.code.i32(0);
   });
@@ -178,6 +189,7 @@ function writeEnd({ spec, evaluator }: Machine, frame: Frame, branch: Branch): C
     );
     write(f, when(not(isSolved(frame)), fail));
     if (spec.actionConstraints.length > 0) write(f, store(next + 4 * spec.variables.length, dropped));
+    if (keys !== undefined) write(f, when(not(halt.value), keys.write(frame.unit, next)));
   });
   return module.define(`end ${key}`, [], [], (f) => {
     const found = inTurn(successors.set(plus(successors.value, 1)), when(call(emit), halt.set(STOPPED)));
@@ -185,17 +197,19 @@ function writeEnd({ spec, evaluator }: Machine, frame: Frame, branch: Branch): C
   });
 }
 
-function storageOfWords({ machine: { heap, spec }, program, layout }: TypedSpec): StateStorage {
+function storageOfWords({ machine: { heap, spec }, program, layout }: TypedSpec, keys?: StateKeys): StateStorage {
   const storage = storageOf(program, layout);
+  const places = spec.variables.map((_, at) => (keys?.words ?? 0) + at);
   const tokens = [...heap.ranks.keys()];
   return {
     ...storage,
     hasHiddenNodes: true,
+    hasRightKey: keys?.compileTest(),
     values: (state, nodes) => {
       const words = unpack(state, storage.layout, nodes);
-      return spec.variables.map((_, at) => toDatum(heap, decode(heap, tokens, nodes, present(words[at]))));
+      return places.map((at) => toDatum(heap, decode(heap, tokens, nodes, present(words[at]))));
     },
-    trees: (nodes, initial) => wordReaders((word) => describeWord(word, nodes), [...spec.variables.keys()], initial),
+    trees: (nodes, initial) => wordReaders((word) => describeWord(word, nodes), places, initial),
     recoder: (stored, oldNodes, newNodes) => {
       const move = mover(oldNodes, newNodes);
       return (from, to) =>

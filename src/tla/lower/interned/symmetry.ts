@@ -23,6 +23,7 @@ import {
   someItem,
   TAG_SHIFT,
   TRUE,
+  TUPLE_MARK,
   tagOf,
   top,
 } from "./runtime/nodes.js";
@@ -38,6 +39,7 @@ import {
   count,
   declare,
   differs,
+  drop,
   exit,
   inPlace,
   instruction,
@@ -45,11 +47,11 @@ import {
   later,
   less,
   load,
-  minus,
   named,
   not,
   plus,
   routine,
+  SKIP,
   same,
   shiftRight,
   some,
@@ -68,13 +70,12 @@ interface Group {
   readonly modelHashes: number;
   /** For a model value that is permuted, the address of its images. Else 0. */
   readonly images: number;
-  readonly variables: number;
 }
 
 const groups = new WeakMap<ModuleContext, Group>();
 const CACHE_BITS = 15;
 
-export function provideGroup(module: ModuleContext, orbits: Orbits, heap: Heap, variables: number): void {
+export function provideGroup(module: ModuleContext, orbits: Orbits, heap: Heap): void {
   const tokens = [...heap.ranks.keys()];
   const table = (words: readonly number[]): number => module.storeWords(Uint32Array.from(words));
   const models = tokens.map((token) => modelValue(heap, token));
@@ -87,7 +88,6 @@ export function provideGroup(module: ModuleContext, orbits: Orbits, heap: Heap, 
     stringHashes: table(tokens.map((token) => orbits.hashes.hashOf(fromString(heap, token)))),
     modelHashes: table(models.map((model) => orbits.hashes.hashOf(model))),
     images: table(models.map(imagesOf)),
-    variables,
   });
 }
 
@@ -203,29 +203,54 @@ function keepLeast(base: Local, measure: (permutation: Local) => Word, compare: 
   });
 }
 
-/** Writes `representative(frame)`. It follows `Candidates.least`. */
-export function internedRepresentative(module: ModuleContext): Callee {
-  const { defined, define } = declare(module, 1, 0);
-  define((frame) =>
-    named(top.value, (base) => {
-      const addressOf = (at: Local): Word => plus(frame, times(at, 4));
-      const narrowBy = (keep: (value: Local) => Word): Word =>
-        count(0, ofGroup("variables"), (at) =>
-          named(load(addressOf(at)), (value) =>
-            when(all([less(1, minus(top.value, base)), hasModelValues(value)]), keep(value)),
-          ),
-        );
-      const precedes = (a: Local, b: Local): Word => less(order(a, b), 0);
-      const permute = (best: Local): Word =>
-        count(0, ofGroup("variables"), (at) => store(addressOf(at), image(load(addressOf(at)), best)));
-      return inTurn(
-        count(0, ofGroup("size"), (permutation) => push(permutation)),
-        narrowBy((value) => keepLeast(base, (permutation) => imageHash(value, permutation), less)),
-        narrowBy((value) => keepLeast(base, (permutation) => image(value, permutation), precedes)),
-        named(slot(base), permute),
-        top.set(base),
-        when(halt.value, instruction("unreachable")()),
+/*
+ * As in `Candidates`, each value narrows a list of permutations. The lists are cosets, and few. So each is a node, and
+ * what a value leaves of one is looked up.
+ */
+
+const allPermutations = routine(() => {
+  const list = built(TUPLE_MARK, () => count(0, ofGroup("size"), (permutation) => push(permutation)));
+  return remembered([], 0, list);
+});
+
+/** Returns a routine that keeps those permutations of a list under which a value has the least measure. */
+function narrowing(measure: typeof image, compare: (a: Local, b: Local) => Word) {
+  return routine((list: Local, value: Local) => {
+    const rest = built(TUPLE_MARK, (start) =>
+      inTurn(
+        pushItems(list, 0, sizeOf(list)),
+        keepLeast(start, (permutation) => measure(value, permutation), compare),
+      ),
+    );
+    return remembered([list, value], CACHE_BITS, choice(hasModelValues(value), rest, list));
+  });
+}
+
+const byHashes = narrowing(imageHash, less);
+const byImages = narrowing(image, (a, b) => less(order(a, b), 0));
+
+/** Replaces some values at an address by their least image. It follows `Candidates.least`. */
+export const toLeastImage = routine((address: Local, length: Local) => {
+  const addressOf = (at: Local): Word => plus(address, times(at, 4));
+  return named(allPermutations(), (list) => {
+    const narrowBy = (narrow: typeof byHashes): Word =>
+      drop(
+        some(0, length, (at) =>
+          any([less(sizeOf(list), 2), inTurn(assign(list, narrow(list, load(addressOf(at)))), 0)]),
+        ),
       );
-    }));
-  return defined;
+    const permute = (best: Local): Word =>
+      count(0, length, (at) => store(addressOf(at), image(load(addressOf(at)), best)));
+    return inTurn(narrowBy(byHashes), narrowBy(byImages), when(not(halt.value), named(itemOf(list, 0), permute)));
+  });
+}, 0);
+
+/** Returns a writer of `representative(frame)`, for states of this many variables. */
+export function internedRepresentative(variables: number): (module: ModuleContext) => Callee {
+  return (module) => {
+    const { defined, define } = declare(module, 1, 0);
+    const trap = when(halt.value, instruction("unreachable")());
+    define((frame) => (variables === 0 ? SKIP : inTurn(toLeastImage(frame, variables), trap)));
+    return defined;
+  };
 }

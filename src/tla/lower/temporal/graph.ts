@@ -31,6 +31,7 @@ export function statePredicatesOf(lowered: LoweredCode): (atoms: readonly Atom[]
     const [atoms, ofStates] = [known, requested as readonly TlaAtom[]];
     return {
       isLowered: true,
+      hasLoops: lowered.isKeyed,
       eagerPredicates: ofStates.length,
       unusedIfOpen: unusedIfOpen(ofStates),
       write: (target) => writeGraph(lowered, atoms, ofStates, target),
