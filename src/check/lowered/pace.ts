@@ -32,6 +32,8 @@ export class Pace {
   time = 0;
   /** Milliseconds of listing the initial states, which is no piece. */
   initialTime = 0;
+  /** The most states that were in the queue before a piece. */
+  longestQueue = 0;
   readonly #pieces: { readonly work: number; readonly time: number }[] = [];
 
   add(work: number, time: number): void {

@@ -172,7 +172,7 @@ describe("a search", () => {
   });
 
   test("makes no attempt near its limit on states", async () => {
-    expect(await move(OPEN, {}, { maxStates: 400 })).toContain("near its limit");
+    expect(await move(OPEN, { work: 200 }, { maxStates: 400 })).toContain("near its limit");
   });
 
   test("has no budget once it has moved", async () => {
@@ -215,7 +215,7 @@ describe("a search", () => {
   });
 
   test("keeps its states if it is interrupted while the lowered search is behind", async () => {
-    Object.assign(loweringBudget, { work: 500, wait: Infinity });
+    Object.assign(loweringBudget, { work: 200, wait: Infinity });
     const controller = new AbortController();
     vi.spyOn(present(tla.evaluating), "lowering").mockImplementation((model, claims, options) => {
       controller.abort();

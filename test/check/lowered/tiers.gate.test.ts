@@ -271,3 +271,39 @@ test("no attempt begins before the search has taken as long as its initial state
     isAttemptDue("interned", counters as SearchCounters, Object.assign(new Pace(), { time: 100, initialTime }));
   expect([isDue(50), isDue(500)]).toEqual([true, false]);
 });
+
+describe("an attempt to unroll", () => {
+  /** A search of 10 levels that has taken 200 ms, with 10,000 expanded states and 90,000 steps. */
+  function isDue(unexplored: number, { microseconds = 1, longestQueue = 0, initialTime = 0, level = 10 } = {}) {
+    Object.assign(loweringBudget, defaults);
+    const counters = { states: 10_000 + unexplored, initial: 1, steps: 90_000, expanded: 10_000, unexplored, level };
+    const pace = new Pace();
+    pace.add(100_000, 100 * microseconds);
+    return isAttemptDue(
+      "unrolled",
+      counters as SearchCounters,
+      Object.assign(pace, { time: 200, longestQueue, initialTime }),
+    );
+  }
+
+  test("is due only if the levels still grow fast", () => {
+    expect([1000, 3000, 5000, 7000].map((queue) => isDue(queue))).toEqual([false, false, false, true]);
+  });
+
+  test("does not count the time of code that was not optimised", () => {
+    expect([isDue(7000), isDue(7000, { microseconds: 0.5 })]).toEqual([true, false]);
+  });
+
+  test("is not due once the queue shrinks, unless that alone is much work", () => {
+    expect(isDue(7000, { longestQueue: 8000 })).toBe(false);
+    expect(isDue(100_000, { longestQueue: 110_000, level: 1 })).toBe(true);
+  });
+
+  test("needs a longer rest if the steps are costly", () => {
+    expect([isDue(1000, { microseconds: 10 }), isDue(1000, { microseconds: 30 })]).toEqual([false, true]);
+  });
+
+  test("needs a rest that is longer than listing the initial states", () => {
+    expect([500, 1000].map((initialTime) => isDue(7000, { initialTime }))).toEqual([true, false]);
+  });
+});
