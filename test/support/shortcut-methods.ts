@@ -47,6 +47,7 @@ export const SHORTCUTS = {
   "evicted pages": callOf(PagedList, "onEvict"),
   "graph workers": callOf(EdgeBuffer, "stepTargets"),
   "growing graph": callOf(GraphBuilder, "grow"),
+  "interned walks": callOf(CompiledWalker, "copyFrom"),
   "joined states": callOf(StateJoin, "find"),
   "loaded archive": callOf(KeySet, "load"),
   "masked cache": callOf(MaskedCache, "lookUp"),

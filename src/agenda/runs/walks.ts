@@ -9,6 +9,7 @@ import type { InternalOptions, Progress } from "../../check/options.js";
 import { claimOf } from "../../check/outcome/claim-outcome.js";
 import { selectClaims } from "../../check/select-claims.js";
 import { describeWalks } from "../../check/simulation/describe-walks.js";
+import { withLowering } from "../../check/simulation/lowered-walks.js";
 import { walkedModelOf } from "../../check/simulation/properties.js";
 import { Grace } from "../../check/simulation/shortening/grace.js";
 import { finish, SIMULATED, simulatedClaims } from "../../check/simulation/simulate.js";
@@ -83,7 +84,7 @@ export interface Batch {
   /** Counts from 1, and gives the seeds. The survey of the check comes from the first batch. */
   readonly key: number;
   readonly work: number;
-  /** The walks add their work here. It can be far more than `work`, since each walk lists the initial states. */
+  /** The walks add their work here. It can be far more than `work`, if `Init` draws or a step is costly. */
   done: number;
 }
 
@@ -135,7 +136,8 @@ export function prepareWalkers(given: Outline, options: WalkOptions) {
     code = languageOf(model).compile(model, claims, {});
     return walkCode(code, true, true, MAX_ITERATIONS, options.isCalm);
   });
-  return { partial, restate, model, claims, engine, code, compiled };
+  const fast = compiled && withLowering(compiled, model, claims);
+  return { partial, restate, model, claims, engine, code, compiled, fast };
 }
 
 export async function walk(given: Outline, result: CheckResult, options: WalkOptions): Promise<Walked> {
@@ -143,7 +145,7 @@ export async function walk(given: Outline, result: CheckResult, options: WalkOpt
   const clock = startClock({});
   const isOver = (limit: number): boolean => signal?.aborted === true || clock.elapsed() >= limit;
   const prepared = cached(walkers, given, () => prepareWalkers(given, options));
-  const { partial, model, claims, engine, code, compiled } = prepared;
+  const { partial, model, claims, engine, code, compiled, fast } = prepared;
   const guard = Math.max(MIN_GUARD_SECONDS, RUNS_AFTER_CUT * result.seconds);
   const isGuarded = compiled === undefined && result.language !== "tla";
   const limit = isGuarded ? Math.min(seconds, guard) : seconds;
@@ -166,7 +168,7 @@ export async function walk(given: Outline, result: CheckResult, options: WalkOpt
   for (const round of options.isCalm ? CALM_ROUNDS : ROUNDS) {
     end += round.share * limit;
     const settings = settingsOf(round, result, options);
-    const simulation = new Simulation(new InterpretedWalker(engine.system), compiled, settings);
+    const simulation = new Simulation(new InterpretedWalker(engine.system), fast, settings);
     // Each step may cost a multiple of the one before.
     const maxDraws = isGuarded || result.language === "tla" ? 1 : Infinity;
     const step = metered(batch ? Infinity : unitsOf(settings), (draws) =>

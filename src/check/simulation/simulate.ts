@@ -23,6 +23,7 @@ import { watchFailures } from "../outcome/untraced.js";
 import { selectClaims } from "../select-claims.js";
 import { Slowdowns } from "../slowdowns.js";
 import { type DescribedWalks, describeWalks, type WalkDescriptions } from "./describe-walks.js";
+import { withLowering } from "./lowered-walks.js";
 import { findUnnamedProperties, restateProperties, withAlwaysInvariants } from "./properties.js";
 import { Grace } from "./shortening/grace.js";
 import { type LivenessListener, WalkLiveness } from "./walk-liveness.js";
@@ -214,8 +215,10 @@ export async function simulateWith<S>(
     onInterpreted({ construct: `the liveness of ${name}`, span: undefined });
   const interpreted = liveness?.walker ?? new InterpretedWalker(engine.system, keptStates, true);
   const compiled = liveness || onWalk ? undefined : makeWalker(evaluated, onInterpreted);
+  const fast =
+    compiled && withLowering(compiled, model, evaluated, Math.min(runs * steps, options.maxWork ?? Infinity));
   const onPassed = onWalk && (() => onWalk(interpreted.path.map(({ state }) => state)));
-  const simulation = new Simulation(interpreted, compiled, { ...settings, onPassed });
+  const simulation = new Simulation(interpreted, fast, { ...settings, onPassed });
   const grace = new Grace(options.signal, seconds);
   const stopped = await runWithinLimits(simulation, liveness, options);
   options.onProgress?.(simulation.progress);

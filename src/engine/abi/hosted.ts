@@ -3,6 +3,7 @@ import type { Memory } from "../../wasm/memory.js";
 import type { Module } from "../../wasm/module-builder.js";
 import type { ArchiveForm, FlatForm } from "./flat-form.js";
 import type { NodeStore } from "./node-store.js";
+import type { Nodes } from "./stored-layout.js";
 
 /*
  * A language without a compiler can run in the packed search. Its functions (abi.ts) are stubs that call the import
@@ -73,6 +74,13 @@ export interface SlowPathAccess {
   atStep(act: () => void): void;
 }
 
+/** Converts between a packed state at an address and one of interned code, which has a word for each variable. */
+export interface InternedForm {
+  /** @throws Unsupported if interned code lacks one of its values */
+  wordsAt(address: number): Uint32Array;
+  put(address: number, words: Uint32Array): void;
+}
+
 export interface HostEvaluator {
   readonly evaluate: (operation: number, first: number, second: number) => number;
   /**
@@ -88,6 +96,8 @@ export interface HostEvaluator {
   /** Set while states are evaluated for good, in their order. */
   slowPath?: SlowPathAccess | undefined;
   flatForm(): FlatForm;
+  /** @param nodes the heap of interned code for the same spec. The result is valid until that is cleared. */
+  internedForm(nodes: Nodes): InternedForm;
   /** @param sealed the `sealedEnd` of the store */
   archiveForm(sealed: number): ArchiveForm;
   /** See `sealFirstChunks`. */

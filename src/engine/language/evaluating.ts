@@ -41,6 +41,8 @@ export interface LoweringLimits {
   readonly maxNodes: number;
   /** True for code over interned values, which has loops, and needs no shapes. `shapes` overrules it. */
   readonly isInterned?: boolean | undefined;
+  /** True if interned code is for a `TieredWalker`. It then has no initial state, and fails at a wide choice. */
+  readonly isDrawn?: boolean | undefined;
   /** True to give up at once. */
   readonly isOver: () => boolean;
 }
@@ -77,4 +79,6 @@ export interface LoweredModel {
   readonly compiled: CompiledModel;
   /** The text from which the same model is lowered again. */
   readonly shapes: string;
+  /** Only with `isDrawn`: see `DrawnActions`. `expand(state, instance)` then runs one instance, or all for -1. */
+  readonly groups?: readonly number[] | undefined;
 }

@@ -117,6 +117,13 @@ export class FlatState implements FlatForm {
     }
   }
 
+  /** Returns the number of the node with these words. */
+  intern(words: Uint32Array): number {
+    this.#stack.length = 0;
+    this.#stack.reserve(words.length).set(words);
+    return this.#internWords(0, words.length);
+  }
+
   /** Adds the places of the value that starts at a word of the stack. */
   #findPlaces({ places, unions }: Shape, start: number): void {
     for (const place of places) this.#places[this.#placeCount++] = place;

@@ -1,14 +1,19 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
 import { claimKinds, FALSE, STEP_INVARIANT, TRUE } from "../../engine/abi/abi.js";
 import { type FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
 import { NODE_HEADER, WORD_COUNT } from "../../engine/abi/heap-layout.js";
-import type { HostEvaluator } from "../../engine/abi/hosted.js";
+import type { HostEvaluator, InternedForm } from "../../engine/abi/hosted.js";
 import { NODE_LENGTH, NODE_WORDS, UNIT_WORDS } from "../../engine/abi/node-store.js";
+import type { Nodes } from "../../engine/abi/stored-layout.js";
 import { asUnsupported, Unsupported } from "../../engine/abi/unsupported.js";
 import { type BranchOrigin, ORIGIN_BYTES, originCells } from "../../engine/branch-origin.js";
-import { type Drawing, Draws } from "../../engine/draws.js";
+import { ALL_ACTIONS, type Drawing, Draws, PLAIN_DRAW } from "../../engine/draws.js";
 import { copyRange, type Memory } from "../../wasm/memory.js";
 import { FlatState } from "../runtime/flat-state.js";
 import { clearMemory, createMemory, type ExportedFunction, Instance } from "../runtime/instance.js";
+import { DrawnActions } from "./drawn-actions.js";
+import { InitialStates } from "./initial-states.js";
 import { type Ending, markReached, type Walker } from "./random-walk.js";
 import { STORED_BRANCHES, type WalkCode } from "./walk-code.js";
 
@@ -24,15 +29,23 @@ const GARBAGE_STEPS = 8;
 /** Walks with compiled code. Its heap is cleared regularly, and only the current state is kept. */
 export class CompiledWalker implements Walker {
   readonly code: WalkCode;
-  readonly draws = new Draws();
+  readonly draws: Draws;
   violations: string[] = [];
   readonly reached: Uint8Array | undefined;
   readonly #memory: Memory;
   #loaded: Loaded;
   #hasState = false;
   readonly #origin: BranchOrigin = { transition: 0, actor: 0, alternative: 0, transfer: 0 };
-  /** The first branch whose successor is stored. */
+  /** The first branch whose successor is stored, and the first one after those. */
   #firstStored = 0;
+  #storedEnd = 0;
+  /** Defined if the code expands single instances of actions. */
+  readonly #actions: DrawnActions | undefined;
+  /** Defined once they are listed, if all walks have the same. */
+  #initial: InitialStates | undefined;
+  /** The part of them that a listing in progress has found. */
+  #listing: InitialStates | undefined;
+  #mayKeepInitial: boolean;
   /** The violations of step invariants by the branches of the current state. */
   readonly #violationsByBranch = new Map<number, string[]>();
   /** Bytes in the heap before the last step, and the most that a step has added. */
@@ -42,8 +55,11 @@ export class CompiledWalker implements Walker {
   #writer: FlatWriter | undefined;
 
   /** @throws RangeError if there is not enough memory */
-  constructor(code: WalkCode) {
+  constructor(code: WalkCode, draws = new Draws()) {
     this.code = code;
+    this.draws = draws;
+    this.#actions = code.groups && new DrawnActions(code.groups);
+    this.#mayKeepInitial = code.hasFlatForm;
     this.reached = code.reachables > 0 ? new Uint8Array(code.reachables) : undefined;
     this.#memory = createMemory(code);
     this.#loaded = this.#load();
@@ -51,7 +67,17 @@ export class CompiledWalker implements Walker {
 
   /** Bytes of the memory and of the values outside it. */
   get bytes(): number {
-    return this.#memory.buffer.byteLength + this.#loaded.instance.storeBytes;
+    return this.#memory.buffer.byteLength + this.#loaded.instance.storeBytes + (this.#initial?.bytes ?? 0);
+  }
+
+  get keepsInitial(): boolean {
+    return this.#initial !== undefined;
+  }
+
+  /** True if the heap is due to be cleared. Code without a flat form leaves that to its user. */
+  get isCrowded(): boolean {
+    const garbage = this.code.isCalm && this.code.hosted === undefined ? CALM_GARBAGE_BYTES : GARBAGE_BYTES;
+    return this.internedBytes > garbage + GARBAGE_STEPS * this.#stepBytes;
   }
 
   get hasCrashes(): boolean | undefined {
@@ -139,6 +165,34 @@ export class CompiledWalker implements Walker {
     this.#hasState = true;
   }
 
+  /**
+   * Moves to the current state of another walker. One of the two has hosted code, and the other interned code.
+   *
+   * @throws Unsupported if interned code lacks a value of the state
+   */
+  copyFrom(other: CompiledWalker): true {
+    const [hosted, lowered] = this.code.hosted === undefined ? [other, this] : [this, other];
+    const { instance, internedForms } = hosted.#loaded;
+    const form = cached(internedForms, lowered.#loaded, () =>
+      present(instance.evaluator).internedForm(lowered.#nodes()),
+    );
+    const address = hosted.code.plan.current;
+    if (this === hosted) form.put(address, other.wordsOf());
+    else {
+      const words = form.wordsAt(address);
+      const start = this.code.plan.current / 4;
+      // A word after the variables says that no action constraint is violated.
+      this.#loaded.instance.views.words.fill(1, start, start + this.code.layout.words).set(words, start);
+    }
+    this.#hasState = true;
+    return true;
+  }
+
+  #nodes(): Nodes {
+    const form = new FlatState(this.#loaded.instance, this.code.layout, true);
+    return { words: (node) => this.viewOfNode(node), intern: (words) => form.intern(words) };
+  }
+
   /** Returns the iterations of loops since the last call, if the code counts them. */
   takeIterations(): number {
     const { views } = this.#loaded.instance;
@@ -188,8 +242,9 @@ export class CompiledWalker implements Walker {
   }
 
   #flatForm(): FlatForm {
-    const { instance } = this.#loaded;
-    return instance.evaluator?.flatForm() ?? new FlatState(instance, this.code.layout, true);
+    const loaded = this.#loaded;
+    loaded.flatForm ??= loaded.instance.evaluator?.flatForm() ?? new FlatState(loaded.instance, this.code.layout, true);
+    return loaded.flatForm;
   }
 
   get internedBytes(): number {
@@ -198,10 +253,8 @@ export class CompiledWalker implements Walker {
   }
 
   #maintainHeap(): void {
-    const bytes = this.internedBytes;
-    this.#stepBytes = Math.max(this.#stepBytes, bytes - this.#heapBytes);
-    const garbage = this.code.isCalm && this.code.hosted === undefined ? CALM_GARBAGE_BYTES : GARBAGE_BYTES;
-    if (bytes > garbage + GARBAGE_STEPS * this.#stepBytes) this.collectGarbage();
+    this.#stepBytes = Math.max(this.#stepBytes, this.internedBytes - this.#heapBytes);
+    if (this.code.hasFlatForm && this.isCrowded) this.collectGarbage();
     else {
       const iterations = this.takeIterations();
       this.#loaded.instance.rehash();
@@ -217,21 +270,75 @@ export class CompiledWalker implements Walker {
 
   /** Returns the position of a branch among the stored ones. */
   #placeOf(branch: number): number {
-    if (branch < this.#firstStored || branch >= this.#firstStored + STORED_BRANCHES) this.#expandFrom(branch);
+    if (branch < this.#firstStored || branch >= this.#storedEnd) this.#expandFrom(branch);
     return branch - this.#firstStored;
   }
 
   /** Returns the number of branches, and stores the successors from `first` on. */
   #expandFrom(first: number): number {
-    const { branches, firstStored, current } = this.code.plan;
-    const { instance, initial, expand } = this.#loaded;
-    instance.views.put(branches, 0);
-    instance.views.put(firstStored, first);
-    this.#firstStored = first;
+    const { branches, current } = this.code.plan;
+    const { instance, expand } = this.#loaded;
     if (this.#violationsByBranch.size > 0) this.#violationsByBranch.clear();
-    if (this.#hasState) expand(current);
-    else initial();
+    if (!this.#hasState && this.#initial !== undefined) return this.#readInitial(this.#initial, first);
+    instance.views.put(branches, 0);
+    this.#storeFrom(first);
+    if (!this.#hasState) this.#listInitial();
+    else if (this.#actions === undefined || this.#actions.areAllRun(this.draws)) expand(current, ALL_ACTIONS);
+    else {
+      this.draws.successors = 0;
+      this.#actions.each(this.draws, this.#expandInstance);
+    }
     return instance.views.get(branches);
+  }
+
+  #storeFrom(first: number): void {
+    this.#loaded.instance.views.put(this.code.plan.firstStored, first);
+    this.#firstStored = first;
+    this.#storedEnd = first + STORED_BRANCHES;
+  }
+
+  readonly #expandInstance = (at: number): boolean => {
+    const { instance, expand } = this.#loaded;
+    expand(this.code.plan.current, at);
+    this.draws.successors = instance.views.get(this.code.plan.branches);
+    return true;
+  };
+
+  #listInitial(): void {
+    this.#listing = this.#mayKeepInitial ? new InitialStates() : undefined;
+    try {
+      this.#loaded.initial();
+      this.#keepStored();
+      this.#initial = this.#listing;
+    } finally {
+      this.#listing = undefined;
+    }
+  }
+
+  /** Adds the stored states to a listing in progress, unless it has drawn or failed. Returns true if it has. */
+  #keepStored(): boolean {
+    if (this.#listing === undefined) return false;
+    this.#mayKeepInitial = this.draws.last === PLAIN_DRAW && this.violations.length === 0 && !this.#listing.isFull;
+    const count = this.#loaded.instance.views.get(this.code.plan.branches);
+    if (!this.#mayKeepInitial) this.#listing = undefined;
+    for (let at = this.#firstStored; at < count; at++) this.#listing?.add(this.#flatForm(), this.#addressOf(at));
+    return this.#mayKeepInitial;
+  }
+
+  /** Stores one initial state, and returns their number. */
+  #readInitial(states: InitialStates, index: number): number {
+    const { instance, firstInitial } = this.#loaded;
+    const { successors, transitions } = this.code.plan;
+    this.#firstStored = index;
+    this.#storedEnd = Math.min(index + 1, states.count);
+    instance.views.put(transitions + originCells.transition, -1);
+    // Each walk begins with the first, and most specs have no other.
+    if (index === 0 && firstInitial !== undefined) instance.views.words.set(firstInitial, successors / 4);
+    else if (index < states.count) {
+      states.read(index, this.#flatForm(), successors);
+      if (index === 0) this.#loaded.firstInitial = this.wordsOf(0);
+    }
+    return states.count;
   }
 
   #load(): Loaded {
@@ -259,6 +366,10 @@ export class CompiledWalker implements Walker {
     const imports = {
       fault,
       verdict,
+      drain: () => {
+        if (this.#keepStored()) this.#storeFrom(this.#storedEnd);
+        return 0;
+      },
       openDraw,
       nextDraw,
       takeRun: () => this.draws.takeRun(),
@@ -269,14 +380,14 @@ export class CompiledWalker implements Walker {
     const instance = new Instance(this.code.code, this.#memory, imports);
     const evaluator: (HostEvaluator & Drawing) | undefined = instance.evaluator;
     if (evaluator !== undefined) evaluator.draws = this.draws;
-    return { instance, ...instance.functions("initial", "expand", "checkState") };
+    return { instance, internedForms: new WeakMap(), ...instance.functions("initial", "expand", "checkState") };
   }
 }
 
 /** Returns undefined if the spec is not supported, or if memory does not suffice. */
-export function walkerIfSupported(compile: () => WalkCode): CompiledWalker | undefined {
+export function walkerIfSupported(compile: () => WalkCode, draws?: Draws): CompiledWalker | undefined {
   try {
-    return new CompiledWalker(compile());
+    return new CompiledWalker(compile(), draws);
   } catch (error) {
     if (asUnsupported(error) === undefined && !(error instanceof RangeError)) throw error;
     return undefined;
@@ -285,4 +396,9 @@ export function walkerIfSupported(compile: () => WalkCode): CompiledWalker | und
 
 interface Loaded extends Readonly<Record<"initial" | "expand" | "checkState", ExportedFunction>> {
   readonly instance: Instance;
+  /** For hosted code, by the interned code whose heap they fill. */
+  readonly internedForms: WeakMap<Loaded, InternedForm>;
+  flatForm?: FlatForm;
+  /** The first of the kept initial states, packed. */
+  firstInitial?: Uint32Array;
 }

@@ -1,6 +1,6 @@
 import { present } from "../../base/present.js";
 import type { BranchOrigin } from "../../engine/branch-origin.js";
-import { type Draw, Draws, withDraw } from "../../engine/draws.js";
+import { type Draw, Draws, PLAIN_DRAW, withDraw } from "../../engine/draws.js";
 import type { Fault, TransitionSystem } from "../../engine/transition-system.js";
 import type { PathState } from "../path.js";
 import { locationOf, Verdicts } from "../verdicts.js";
@@ -10,6 +10,11 @@ import { type Ending, markReached, REACHED, type Walker } from "./random-walk.js
 export interface WalkState<S> extends PathState<S> {
   readonly draw: Draw;
 }
+
+type Successor<S> = PathState<S> & BranchOrigin;
+
+/** The initial states of each system whose walks all have the same. */
+const keptInitial = new WeakMap<object, readonly Successor<unknown>[]>();
 
 /** Walks through a transition system. */
 export class InterpretedWalker<S> implements Walker {
@@ -22,7 +27,7 @@ export class InterpretedWalker<S> implements Walker {
   readonly #system: TransitionSystem<S>;
   readonly #keptStates: number;
   #path: WalkState<S>[] = [];
-  #successors: (PathState<S> & BranchOrigin)[] = [];
+  #successors: readonly Successor<S>[] = [];
 
   constructor(system: TransitionSystem<S>, keptStates = 1, evaluatesReachables = false) {
     this.reached = evaluatesReachables && system.reachables > 0 ? new Uint8Array(system.reachables) : undefined;
@@ -51,6 +56,10 @@ export class InterpretedWalker<S> implements Walker {
     return [...claims, ...faults.map(({ fault }) => locationOf(fault))];
   }
 
+  get keepsInitial(): boolean {
+    return keptInitial.has(this.#system);
+  }
+
   save(): (() => void) | undefined {
     return this.#system.save?.();
   }
@@ -67,11 +76,14 @@ export class InterpretedWalker<S> implements Walker {
 
   expand(): number {
     const last = this.#path.at(-1);
-    this.#successors = [];
+    const kept = last === undefined ? (keptInitial.get(this.#system) as Successor<S>[] | undefined) : undefined;
+    const successors = kept ?? [];
+    this.#successors = successors;
+    if (kept !== undefined) return kept.length;
     let branch = 0;
     const add = (state: S, transition = -1): boolean => {
       const { actor, alternative, transfer } = this.draws.origin;
-      return this.#successors.push({ state, branch: branch++, transition, actor, alternative, transfer }) > 0;
+      return successors.push({ state, branch: branch++, transition, actor, alternative, transfer }) > 0;
     };
     const fault = (found: Fault, transition = 0): boolean => {
       if (this.draws.filter?.(this.draws.origin.transfer) !== false)
@@ -84,7 +96,9 @@ export class InterpretedWalker<S> implements Walker {
       else this.#system.successors(last.state, { step: add, fault });
     });
     if (last !== undefined) this.mostBranches = Math.max(this.mostBranches, branch);
-    return this.#successors.length;
+    else if (this.draws.last === PLAIN_DRAW && !this.#system.hasEffects && !this.verdicts.hasFailed)
+      keptInitial.set(this.#system, successors);
+    return successors.length;
   }
 
   originOf(branch: number): BranchOrigin {

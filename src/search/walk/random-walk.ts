@@ -27,6 +27,8 @@ export interface Walker extends Branches, Stuttering {
   readonly reached?: Uint8Array | undefined;
   /** Selects the branches of `expand`. */
   readonly draws: Draws;
+  /** True once it has listed the initial states for all further walks. */
+  readonly keepsInitial: boolean;
   /** Leaves the current state. The successors are then the initial states. */
   restart(): void;
   /** Computes the successors, and returns their number. */
@@ -156,6 +158,17 @@ export class Walk implements Cursor, Branches, Stuttering {
     this.#units %= this.#unitsPerWork;
   }
 
+  /** Kept initial states count like one, also in the walk that has listed them. */
+  #countWork(branches: number): void {
+    const isKept = this.draws === 0 && this.walker.keepsInitial;
+    const iterations = this.walker.takeIterations?.() ?? 0;
+    const work = 1 + (isKept ? 1 : branches);
+    if (isKept) this.#metered = meter.spent;
+    this.#units -= this.#freeUnits * work;
+    this.#countUnits();
+    this.work += work + (isKept ? 0 : BLOCK.work * Math.floor(iterations / BLOCK.iterations));
+  }
+
   expand(): number {
     if (this.ending !== undefined) return 0;
     this.#tries += 1;
@@ -192,9 +205,7 @@ export class Walk implements Cursor, Branches, Stuttering {
     walker.draws.action = isByAction ? ANY_ACTION : ALL_ACTIONS;
     walker.draws.beginRound(0);
     const branches = (this.draws > 0 && this.#calm?.expand()) || expandUntilCertain(walker);
-    this.#units -= this.#freeUnits * (1 + branches);
-    this.#countUnits();
-    this.work += 1 + branches + BLOCK.work * Math.floor((walker.takeIterations?.() ?? 0) / BLOCK.iterations);
+    this.#countWork(branches);
     if (this.draws === 0) this.#maxWork += this.work;
     if (walker.violations.length > 0) return "violation";
     if (branches === 0) return this.draws === 0 ? "done" : walker.checkDeadlock();

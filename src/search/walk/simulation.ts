@@ -34,6 +34,9 @@ export interface SimulationSettings extends WalkSettings {
   readonly helpers?: MoreThreads | undefined;
 }
 
+/** A `CompiledWalker`, or a `TieredWalker`. */
+export type FastWalker = Walker & Pick<CompiledWalker, "code" | "recoverFrom">;
+
 export type WalkSummary = Pick<Walk, "start" | "draws" | "ending"> & Partial<Pick<Walk, "rewind">>;
 
 export interface SimulationProgress {
@@ -66,7 +69,7 @@ export class Simulation {
   skipped = 0;
   readonly #settings: SimulationSettings;
   readonly #interpreted: Walker;
-  #compiled: CompiledWalker | undefined;
+  #compiled: FastWalker | undefined;
   #walksWithEffects = 0;
   /** The violations of `failing`, as texts of a walker and as numbers of `LoggedWalk`. */
   readonly #known = new Set<string | number>([0]);
@@ -78,7 +81,7 @@ export class Simulation {
   #ahead: WalksAhead | undefined;
 
   /** `interpreted` takes the walks that have effects or exhaust the memory of `compiled`, or all if there is none. */
-  constructor(interpreted: Walker, compiled: CompiledWalker | undefined, settings: SimulationSettings) {
+  constructor(interpreted: Walker, compiled: FastWalker | undefined, settings: SimulationSettings) {
     this.#interpreted = interpreted;
     this.#compiled = compiled;
     this.#settings = settings;

@@ -2,7 +2,7 @@ import type { CompiledModel, EmitTarget, EmittedFunctions, HostFunctions } from 
 import { importEvaluate } from "../../engine/abi/hosted.js";
 import type { StoredLayout } from "../../engine/abi/stored-layout.js";
 import { ORIGIN_BYTES, originCells } from "../../engine/branch-origin.js";
-import type { Code } from "../../wasm/function-builder.js";
+import type { Callee, Code } from "../../wasm/function-builder.js";
 import { Module } from "../../wasm/module-builder.js";
 import { CELLS_END } from "../runtime/barrier.js";
 import type { Loadable } from "../runtime/instance.js";
@@ -36,6 +36,12 @@ export interface WalkCode extends Loadable, Pick<EmittedFunctions, "hasCrashes">
   readonly code: Uint8Array<ArrayBuffer>;
   readonly layout: StoredLayout;
   readonly isCalm: boolean;
+  /** False if `layout` does not show all nodes of a state. */
+  readonly hasFlatForm: boolean;
+  /** See `LoweredModel`. */
+  readonly groups?: readonly number[] | undefined;
+  /** The code to which the walks of hosted code have moved: see `TieredWalker`. */
+  readonly lowered?: WalkCode | undefined;
 }
 
 /**
@@ -43,6 +49,7 @@ export interface WalkCode extends Loadable, Pick<EmittedFunctions, "hasCrashes">
  *
  * It imports `env.memory`, `env.fault(transition, location)` and `env.verdict`, and exports `initial`, `expand`,
  * `checkState` and `mayTerminate` of engine/abi/abi.ts. If it has a heap, it exports `intern` and `rehash`, too.
+ * It calls `env.drain` when it has stored the last successor for which there is room.
  *
  * @param isDrawing true to draw from wide ranges, with imports for the `DrawFunctions`
  * @param isCounting true to count the iterations of loops, as a measure of work
@@ -57,8 +64,8 @@ export function walkCode(
   maxIterations = Infinity,
   isCalm = false,
 ): WalkCode {
-  const layout = model.storage?.().layout;
-  if (layout === undefined) throw new Error("internal error: the model has no layout");
+  if (model.storage === undefined) throw new Error("internal error: the model has no layout");
+  const { layout, hasHiddenNodes } = model.storage();
   const words64 = Math.ceil(model.words / 2);
   const state = 8 * words64;
   const current = CELLS_END + 64;
@@ -89,8 +96,9 @@ export function walkCode(
       }
     : undefined;
   const isWanted = isCalm ? module.import("env", "isWanted", { parameters: ["i32"], results: ["i32"] }) : undefined;
+  const drain = module.import("env", "drain", { parameters: [], results: ["i32"] });
   const emit = module.function(signature);
-  writeEmit(emit.code, model.words, plan);
+  writeEmit(emit.code, model.words, plan, drain);
   const host: HostFunctions = { emit, fault, verdict, evaluate, draws, isWanted, origin: plan.origin };
   const target: EmitTarget = { module, host, base: plan.transitions + ORIGIN_BYTES * STORED_BRANCHES };
   const { initial, expand, checkState, mayTerminate, hasCrashes, end, heap, hosted }: EmittedFunctions =
@@ -99,7 +107,8 @@ export function walkCode(
     module.export(name, callee);
   const hasHeap = heap !== undefined;
   const { reachables } = model;
-  return { plan, layout, code: module.encode(), end, hasHeap, hosted, hasCrashes, isCalm, reachables };
+  const hasFlatForm = !hasHiddenNodes;
+  return { plan, layout, code: module.encode(), end, hasHeap, hosted, hasCrashes, isCalm, hasFlatForm, reachables };
 }
 
 function countIteration(code: Code, { iterations, maxIterations }: WalkPlan): void {
@@ -109,7 +118,7 @@ function countIteration(code: Code, { iterations, maxIterations }: WalkPlan): vo
   code.if("none", () => code.op("unreachable"));
 }
 
-function writeEmit(code: Code<["i32", "i32"]>, words: number, plan: WalkPlan): void {
+function writeEmit(code: Code<["i32", "i32"]>, words: number, plan: WalkPlan, drain: Callee): void {
   const [state, transition] = code.parameters;
   const [branch, at] = code.locals("i32", "i32");
   if (words % 2 === 1)
@@ -117,7 +126,9 @@ function writeEmit(code: Code<["i32", "i32"]>, words: number, plan: WalkPlan): v
       .get(state)
       .i32(0)
       .memory("i32.store", 4 * words);
-  code.i32(0).memory("i32.load", plan.branches).tee(branch);
+  code.i32(0).memory("i32.load", plan.branches).set(branch);
+  code.i32(0).get(branch).i32(1).op("i32.add").memory("i32.store", plan.branches);
+  code.get(branch);
   code.i32(0).memory("i32.load", plan.firstStored).op("i32.sub").tee(at).i32(STORED_BRANCHES).op("i32.lt_u");
   code.if("none", () => {
     code.i32(plan.origin).get(transition).memory("i32.store", originCells.transition);
@@ -127,7 +138,11 @@ function writeEmit(code: Code<["i32", "i32"]>, words: number, plan: WalkPlan): v
     }
     code.get(at).elementAddress(plan.state, plan.successors).set(at);
     copyWords(code, at, state, plan.words64);
+    code
+      .get(at)
+      .i32(plan.successors + (STORED_BRANCHES - 1) * plan.state)
+      .op("i32.eq");
+    code.if("none", () => code.call(drain).op("drop"));
   });
-  code.i32(0).get(branch).i32(1).op("i32.add").memory("i32.store", plan.branches);
   code.i32(0);
 }

@@ -4,6 +4,8 @@ import { createMemory } from "../runtime/instance.js";
 import { type MoreThreads, type RunPhase, type TaggedSetup, Team } from "../runtime/team.js";
 import { CompiledWalker } from "./compiled-walker.js";
 import { type Ending, endings, Walk, type WalkSettings } from "./random-walk.js";
+import type { FastWalker } from "./simulation.js";
+import { TieredWalker } from "./tiered-walker.js";
 import type { WalkCode } from "./walk-code.js";
 
 /*
@@ -54,7 +56,8 @@ export interface LoggedWalk {
 /** Returns the worker of a thread, which continues the walks of its range in each phase. */
 export function walkThread({ code, settings, log, memory }: WalkThreadSetup): RunPhase {
   const views = new MemoryViews(memory);
-  const walker = new CompiledWalker(code);
+  const [first, { lowered }] = [new CompiledWalker(code), code];
+  const walker: FastWalker = lowered === undefined ? first : new TieredWalker(first, () => lowered, 0);
   const numbers = new Map([["", 0]]);
   let walk: Walk | undefined;
   const append = ({ start, draws, work }: Walk, ending: Ending, index: number, workers: number): void => {

@@ -161,6 +161,12 @@ function changed<T extends Partial<ActionInstance>>(action: NamedAction, changes
   return Object.assign(copy, changes);
 }
 
+/** See `DrawnActions`. */
+export function wideGroupsOf(instances: readonly ActionInstance[]): readonly number[] {
+  const numbers = new Map<Expr, number>();
+  return instances.map(({ isOfWideSet, term }) => (isOfWideSet ? cached(numbers, term.expr, () => numbers.size) : -1));
+}
+
 /** Returns the numbers of the arms that contain an action. */
 export function armsAround({ disjuncts = [] }: NamedAction, { arms }: Evaluator): readonly number[] {
   return disjuncts.flatMap(({ fork, index }) => arms.at(fork, index));

@@ -44,6 +44,8 @@ export interface LoweredCode extends TypedSpec {
   readonly sizes: readonly number[];
   /** False if the predicates do not show what they read. */
   readonly hasFootprints: boolean;
+  /** See `LoweringLimits`. */
+  readonly isDrawn?: boolean;
   contextOf(target: EmitTarget): ModuleContext;
   /** Writes the branches of one of `Machine.instances`. The expanded state is in the first frame. */
   writeInstance(instance: number, f: FunctionContext, branch: Branch): void;

@@ -13,7 +13,7 @@ import { defineDiffers } from "../../typed/compiler/steps/branches.js";
 import { predicateMask } from "../../typed/compiler/steps/footprint-masks.js";
 import type { Callee } from "../../wasm/function-builder.js";
 import type { LoweredCode } from "./code.js";
-import { writeExpand } from "./expand.js";
+import { writeExpand, writeExpandInstance } from "./expand.js";
 import { allProbes, withStateProbes, withStepProbes } from "./probes.js";
 import { statePredicatesOf } from "./temporal/graph.js";
 
@@ -69,7 +69,7 @@ function writeSearch(lowered: LoweredCode, target: EmitTarget, options: CompileL
   const predicates = ofStates.map(({ predicate }) => present(predicate));
   return {
     initial: lowered.writeInitial(context, representative),
-    expand: writeExpand(lowered, context, { beforeEmit, arms: arms.address }),
+    expand: (lowered.isDrawn ? writeExpandInstance : writeExpand)(lowered, context, { beforeEmit, arms: arms.address }),
     arms,
     checkState: withStateProbes(writeCheckState(claims, evaluation), stateProbes, evaluation, arms.address),
     checkedBits: lowered.hasFootprints

@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
 import type { EmitTarget } from "../../engine/abi/abi.js";
+import { originCells } from "../../engine/branch-origin.js";
 import { FunctionContext } from "../../typed/compiler/context/function-context.js";
 import { ModuleContext } from "../../typed/compiler/context/module-context.js";
 import { writeAlternative } from "../../typed/compiler/steps/branches.js";
@@ -36,6 +37,41 @@ export function writeExpand(lowered: LoweredCode, context: ModuleContext, hooks:
     else profiling.measure(code, transition, () => code.call(callee));
     code.if("none", () => code.op("return"));
   }
+  return defined;
+}
+
+/** `expand(state, instance)` emits the branches of one instance, or of all if it is negative, with their origins. */
+export function writeExpandInstance(lowered: LoweredCode, context: ModuleContext, hooks: ExpandHooks): Callee {
+  const defined = context.function(["i32", "i32"], []);
+  const { code } = defined;
+  const [state, wanted] = code.parameters;
+  const { instances } = lowered.machine;
+  const origin = present(context.host.origin);
+  const callees = instances.map((_, at) => writeInstances([at], lowered, context, hooks));
+  const run = (at: number): void => {
+    const { actor, alternative } = present(instances[at]).origin;
+    code.i32(origin).i32(actor).memory("i32.store", originCells.actor);
+    code.i32(origin).i32(alternative).memory("i32.store", originCells.alternative);
+    code.call(present(callees[at])).op("drop");
+  };
+  const select = (from: number, to: number): void => {
+    const middle = (from + to) >> 1;
+    if (to - from > 1) {
+      code.get(wanted).i32(middle).op("i32.lt_s");
+      code.if(
+        "none",
+        () => select(from, middle),
+        () => select(middle, to),
+      );
+    } else if (to > from) run(from);
+  };
+  unpackSource(state, new FunctionContext(context, code, undefined));
+  code.get(wanted).i32(0).op("i32.ge_s");
+  code.if("none", () => {
+    select(0, instances.length);
+    code.op("return");
+  });
+  for (const at of instances.keys()) run(at);
   return defined;
 }
 

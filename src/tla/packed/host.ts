@@ -1,7 +1,8 @@
 import { cached } from "../../base/cached.js";
 import { FALSE, FAULT, TRUE } from "../../engine/abi/abi.js";
 import { heap as cells } from "../../engine/abi/heap-layout.js";
-import type { HostEvaluator, HostedInstance } from "../../engine/abi/hosted.js";
+import type { HostEvaluator, HostedInstance, InternedForm } from "../../engine/abi/hosted.js";
+import type { Nodes } from "../../engine/abi/stored-layout.js";
 import { EvaluationFault, type Fault } from "../../engine/transition-system.js";
 import { MemoryViews } from "../../wasm/memory.js";
 import type { Spec, SpecInput } from "../core.js";
@@ -9,6 +10,7 @@ import { machineOf } from "../engine/checked-machine.js";
 import { Identifier, type Identity } from "../engine/identity.js";
 import type { BranchVisitor, Machine, Predicate } from "../engine/machine.js";
 import { Orbits } from "../engine/orbits.js";
+import { decode, encoder } from "../lower/interned/constants.js";
 import { Heap } from "../values/index.js";
 import { ArchivedValues, lastPartOf } from "./archived-values.js";
 import { EffectGate } from "./effect-gate.js";
@@ -118,6 +120,24 @@ export class Host {
     }
   }
 
+  /** See `HostEvaluator`. */
+  internedForm(nodes: Nodes): InternedForm {
+    const { heap, now } = this.machine;
+    const tokens = [...heap.ranks.keys()];
+    const wordOf = encoder(heap, new Map(), (node) => 4 * nodes.intern(Uint32Array.from(node)));
+    return {
+      wordsAt: (address) => {
+        this.load(address);
+        return Uint32Array.from(now, wordOf);
+      },
+      put: (address, words) => {
+        const known = new Map();
+        for (let at = 0; at < now.length; at++)
+          this.views.put(address + 4 * (this.layout.values + at), decode(heap, tokens, nodes, words[at] ?? 0, known));
+      },
+    };
+  }
+
   #goesOn(): boolean {
     const { afterBranch } = this.#evaluator;
     if (afterBranch === undefined) return true;
@@ -176,6 +196,7 @@ export function evaluatorOf<P>(
       return new ArchivedValues(machine.heap, views, layout, sealed);
     },
     lastPartOf: (node) => lastPartOf(instance.store.words, node),
+    internedForm: (nodes) => hostOf().internedForm(nodes),
     flatForm: () => {
       const { machine, views, layout } = hostOf();
       return new FlatValues(machine.heap, views, layout, spec.variables.length);

@@ -102,7 +102,7 @@ export class WideSets {
 }
 
 /** True for a constant or a description. Memoised code narrows other sets, so their size depends on the engine. */
-function mayBeDrawn(set: Term, context: Context): boolean {
+export function mayBeDrawn(set: Term, context: Context): boolean {
   if (context.run.analysis.isFixed(set)) return true;
   const { expr } = resolve(set, context);
   if (expr.kind === "native") return expr.name === "..";

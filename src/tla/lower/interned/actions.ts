@@ -1,6 +1,7 @@
 import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import { masksOf } from "../../../engine/arms.js";
+import { MAX_LISTED } from "../../../engine/draws.js";
 import type { Declaration, Expr } from "../../core.js";
 import { insideEnabled } from "../../evaluate/actions.js";
 import type { Arms } from "../../evaluate/arms.js";
@@ -10,10 +11,11 @@ import { hasAssertingChoice } from "../../evaluate/choices.js";
 import { solvedBy } from "../../evaluate/enabled/solved-variables.js";
 import { variablesOfSubscript } from "../../evaluate/enabled/subscripts.js";
 import { formulaOf } from "../../evaluate/functions.js";
-import { Level, part, type Term, type TermOf } from "../../evaluate/index.js";
+import { Level, part, setsOf, type Term, type TermOf } from "../../evaluate/index.js";
 import { componentsOf } from "../../evaluate/logic.js";
 import { isBranchingFormula } from "../../evaluate/membership/hidden-errors.js";
 import { isCountedOnce, isRecursiveCall, placeOf, primed, unfold } from "../../evaluate/unfold.js";
+import { mayBeDrawn } from "../../evaluate/walks/wide-sets.js";
 import { eachCase, withValues } from "./binders.js";
 import { unchanged } from "./expressions.js";
 import { Frame } from "./frame.js";
@@ -37,6 +39,7 @@ import {
   not,
   plus,
   register,
+  SKIP,
   store,
   type Word,
   when,
@@ -158,10 +161,13 @@ function byForm(term: Term, goal: Goal, given: Word, isGuard: boolean): Word {
       return conjunction(term, expr.items, goal, rest);
     case "or":
       return branching(each(expr.items.map(arm)));
-    case "exists":
-      return branching(
-        eachCase(expr.binders, term, frame, (inner) => action({ expr: expr.body, scope: inner }, goal, rest)),
+    case "exists": {
+      const tests = isGuard ? [] : setsOf(expr.binders).map((set) => failIfDrawn(part(term, set), goal));
+      const cases = eachCase(expr.binders, term, frame, (inner) =>
+        action({ expr: expr.body, scope: inner }, goal, rest),
       );
+      return branching(inTurn(...tests, cases));
+    }
     case "forall":
       return branching(later(() => forall({ expr, scope }, after(term, goal), rest)));
     case "if":
@@ -196,6 +202,15 @@ function byForm(term: Term, goal: Goal, given: Word, isGuard: boolean): Word {
       return inner === undefined ? asGuard() : action(inner, goal, rest);
     }
   }
+}
+
+/** Leaves a choice from a wide set to the evaluator, which draws from it in a walk. */
+function failIfDrawn(set: Term, { frame, isTest }: Goal): Word {
+  const { context, unit } = frame;
+  if (isTest || !unit.translation.isDrawn) return SKIP;
+  // A set that depends on the names of a template is a constant in each instance.
+  const isDrawn = mayBeDrawn(set, context) || context.run.analysis.facts(set).level === Level.constant;
+  return isDrawn ? when(less(MAX_LISTED, sizeOf(elementsOf(set, frame))), fail) : SKIP;
 }
 
 const BRANCHING: ReadonlySet<string> = new Set(["or", "exists", "forall", "box"]);
@@ -260,7 +275,7 @@ function assignment(term: TermOf<"binary">, goal: Goal, rest: Word): Word | unde
   const choices = named(elementsOf(set, frame), (values) =>
     inTurn(drop(someItem(values, (value) => inTurn(store(address, value), shared, halt.value))), store(address, 0)),
   );
-  return either(load(address), when(frame.truth(term), shared), choices);
+  return either(load(address), when(frame.truth(term), shared), inTurn(failIfDrawn(set, goal), choices));
 }
 
 function assigning(index: number, value: Word, { frame, assigned }: Goal, rest: Word): Word {

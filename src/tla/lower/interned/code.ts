@@ -58,6 +58,8 @@ export interface InternedSpec {
   readonly orbits: Orbits | undefined;
   /** Defined if keys identify the states. */
   readonly keys: StateKeys | undefined;
+  /** See `LoweringLimits`. */
+  readonly isDrawn?: boolean;
   /** Throws to end the work, also after a warning or an event in a constant. */
   poll(): void;
 }
@@ -68,7 +70,7 @@ const CALL_SIZE = 10;
 
 /** See `typedSpecOf`. */
 export function internedCode(spec: InternedSpec, claims: readonly number[], met: readonly number[]): LoweredCode {
-  const { machine, initial, orbits, keys, poll } = spec;
+  const { machine, initial, orbits, keys, isDrawn = false, poll } = spec;
   const { evaluator, instances } = machine;
   const variables = machine.spec.variables.length;
   const first = keys?.words ?? 0;
@@ -91,7 +93,9 @@ export function internedCode(spec: InternedSpec, claims: readonly number[], met:
     isKeptBy: (at: number) => standingFor(({ now }) => differs(load(now + 4 * variables), smallInteger(at + 1))),
   };
   const unkeyed = typedSpecOf(parts, claims, met);
-  const typed = keys === undefined ? unkeyed : { ...unkeyed, layout: keys.inLayout(unkeyed.layout), isKeyed: true };
+  // Walks store no states, so chunks would only cost.
+  const layout = isDrawn ? { ...unkeyed.layout, chunks: [], packed: length } : unkeyed.layout;
+  const typed = { ...unkeyed, layout: keys?.inLayout(layout) ?? layout, isKeyed: keys !== undefined };
   const context = evaluator.plainContext();
   const translation: Translation = {
     context,
@@ -99,6 +103,7 @@ export function internedCode(spec: InternedSpec, claims: readonly number[], met:
     constants: new Map(),
     poll,
     enabled,
+    isDrawn,
   };
   const units = new WeakMap<ModuleContext, Unit>();
   const unitOf = (module: ModuleContext): Unit => present(units.get(module));
@@ -115,6 +120,7 @@ export function internedCode(spec: InternedSpec, claims: readonly number[], met:
     ...typed,
     sizes: instances.map(() => CALL_SIZE),
     hasFootprints: false,
+    isDrawn,
     contextOf(target) {
       const module = contextOf(typed, target);
       units.set(module, new Unit(translation, module));

@@ -105,27 +105,39 @@ export class Constants {
     const { heap, context } = this;
     const start = context.end;
     const words: number[] = [];
-    const wordOf = (value: Value): number => {
-      if (!isStorable(heap, value)) throw new Unsupported("an infinite set or function as a value", undefined);
-      const tag = heap.header(value) & Tag.TAG;
-      if (tag < Tag.FUNCTION) return scalarOf(heap, value);
-      return cached(this.#records, value, () => {
-        const isTuple = tupleLength(heap, value) >= 0;
-        const mark = tag === Tag.SET ? SET_MARK : isTuple ? TUPLE_MARK : wordOf(domainOf(heap, value));
-        const items = (tag === Tag.SET ? elementsOf(heap, value) : valuesOf(heap, value)).map(wordOf);
-        const address = start + 4 * words.length;
-        words.push(0, items.length + 1, mark);
-        for (const item of items) words.push(item);
-        return address;
-      });
+    const record = (node: readonly number[]): number => {
+      const address = start + 4 * words.length;
+      words.push(0, node.length);
+      for (const word of node) words.push(word);
+      return address;
     };
-    const described = Uint32Array.from(values, wordOf);
+    const described = Uint32Array.from(values, encoder(heap, this.#records, record));
     if (words.length > 0) {
       context.storeWords(Uint32Array.from(words));
       this.#loader.define(() => loadRecords(start, start + 4 * words.length));
     }
     return described;
   }
+}
+
+/**
+ * Returns a function from a value to its word. It throws `Unsupported` if there is none.
+ *
+ * @param known the words of the sets and functions so far
+ * @param wordOfNode receives the mark and the items of any other
+ */
+export function encoder(heap: Heap, known: Map<Value, number>, wordOfNode: (node: readonly number[]) => number) {
+  const wordOf = (value: Value): number => {
+    if (!isStorable(heap, value)) throw new Unsupported("an infinite set or function as a value", undefined);
+    const tag = heap.header(value) & Tag.TAG;
+    if (tag < Tag.FUNCTION) return scalarOf(heap, value);
+    return cached(known, value, () => {
+      const isTuple = tupleLength(heap, value) >= 0;
+      const mark = tag === Tag.SET ? SET_MARK : isTuple ? TUPLE_MARK : wordOf(domainOf(heap, value));
+      return wordOfNode([mark, ...(tag === Tag.SET ? elementsOf(heap, value) : valuesOf(heap, value)).map(wordOf)]);
+    });
+  };
+  return wordOf;
 }
 
 export function scalarOf(heap: Heap, value: Value): number {
@@ -139,8 +151,17 @@ export function scalarOf(heap: Heap, value: Value): number {
   return atomOf(header & Tag.TAG, rank);
 }
 
-/** @param tokens the keys of `Heap.ranks` */
-export function decode(heap: Heap, tokens: readonly string[], nodes: Nodes, word: number): Value {
+/**
+ * @param tokens the keys of `Heap.ranks`
+ * @param known the values of some nodes. With it, a part that a value has many times is decoded once.
+ */
+export function decode(
+  heap: Heap,
+  tokens: readonly string[],
+  nodes: Nodes,
+  word: number,
+  known?: Map<number, Value>,
+): Value {
   if (word & 1) return word | 0;
   if (word === FALSE || word === TRUE) return fromBoolean(word === TRUE);
   if (word & 2) {
@@ -148,9 +169,10 @@ export function decode(heap: Heap, tokens: readonly string[], nodes: Nodes, word
     return word >>> TAG_SHIFT === Tag.MODEL ? modelValue(heap, text) : fromString(heap, text);
   }
   const [mark = 0, ...items] = nodes.words(word >>> 2);
-  const values = items.map((item) => decode(heap, tokens, nodes, item));
+  const partOf = (item: number): Value => decode(heap, tokens, nodes, item, known);
+  const values = items.map((item) => (known === undefined ? partOf(item) : cached(known, item, () => partOf(item))));
   if (mark === SET_MARK) return sortedSetOf(heap, values);
-  return mark === TUPLE_MARK ? tupleOf(heap, values) : functionOf(heap, decode(heap, tokens, nodes, mark), values);
+  return mark === TUPLE_MARK ? tupleOf(heap, values) : functionOf(heap, partOf(mark), values);
 }
 
 export function describeWord(word: number, nodes: Nodes): WordValue {

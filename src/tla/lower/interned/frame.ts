@@ -45,6 +45,8 @@ export interface Translation {
   readonly keys: Keys;
   /** The values of constant terms, by their keys. Undefined after an error. */
   readonly constants: Map<string, Value | undefined>;
+  /** See `LoweringLimits`. */
+  readonly isDrawn: boolean;
   /** Throws to end the work. */
   poll(): void;
   /** `ENABLED action` */

@@ -1,7 +1,5 @@
 import { cached } from "../../base/cached.js";
 import { ALL_ACTIONS, ANY_ACTION, type Draws } from "../../engine/draws.js";
-import type { Expr } from "../core.js";
-import type { ActionInstance } from "./actions.js";
 
 /** Runs an instance. Returns false if the visitor stopped. */
 type RunInstance = (instance: number) => boolean;
@@ -11,12 +9,18 @@ export class DrawnActions {
   readonly #count: number;
   readonly #narrow: number[] = [];
   /** The instances into which `\E` over a wide set has split an action. Only one enabled instance of each runs. */
-  readonly #wide = new Map<Expr, number[]>();
+  readonly #wide = new Map<number, number[]>();
 
-  constructor(instances: readonly ActionInstance[]) {
-    this.#count = instances.length;
-    for (const [at, { isOfWideSet, term }] of instances.entries())
-      (isOfWideSet ? cached(this.#wide, term.expr, () => []) : this.#narrow).push(at);
+  /** @param groups for each instance, a number for its wide action, or -1 */
+  constructor(groups: readonly number[]) {
+    this.#count = groups.length;
+    for (const [at, group] of groups.entries())
+      (group >= 0 ? cached(this.#wide, group, () => []) : this.#narrow).push(at);
+  }
+
+  /** True if all instances run. */
+  areAllRun({ action }: Draws): boolean {
+    return action === ALL_ACTIONS && this.#wide.size === 0;
   }
 
   /** `run` has to add each branch to `draws.successors`. */

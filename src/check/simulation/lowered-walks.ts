@@ -1,0 +1,48 @@
+import { withinUnits } from "../../base/meter.js";
+import { isForced, isSwitchedOff } from "../../base/shortcuts.js";
+import type { Outline } from "../../engine/outline.js";
+import { languageOf } from "../../languages.js";
+import type { CompiledWalker } from "../../search/walk/compiled-walker.js";
+import type { FastWalker } from "../../search/walk/simulation.js";
+import { TieredWalker } from "../../search/walk/tiered-walker.js";
+import { walkCode } from "../../search/walk/walk-code.js";
+import { STEP_LIMITS } from "./shortening/by-likeness.js";
+
+/*
+ * Decides when walks move to interned code. For example, `simulate --runs 10000` moves in one of its first runs, and
+ * the default of 100 runs mostly stays with the evaluator.
+ */
+
+/**
+ * The work of the evaluator before the move: see `TieredWalker`. The `usual` one takes about as long as the lowering,
+ * so that this at most doubles the time. A long simulation waits only for a violation in its `first` steps.
+ */
+const PATIENCE = { usual: 150_000, first: 5000 };
+
+/** A simulation that may take this many steps is long. */
+const MANY_STEPS = 50_000;
+
+/**
+ * Returns a walker that has the walks of `hosted`, and moves to interned code if the language has such code.
+ *
+ * @param plannedSteps the most steps of all walks, if these are a simulation
+ */
+export function withLowering(
+  hosted: CompiledWalker,
+  model: Outline,
+  claims: readonly number[],
+  plannedSteps?: number,
+): FastWalker {
+  const { evaluating } = languageOf(model);
+  if (evaluating === undefined || isSwitchedOff("lowering") || isSwitchedOff("interning")) return hosted;
+  const lower = () => {
+    const limits = { isInterned: true, isDrawn: true, maxNodes: Infinity, isOver: () => false };
+    const { compiled, groups } = evaluating.lowering(model, claims, limits).lower();
+    // The walks of a check count their work.
+    const isCounting = plannedSteps === undefined;
+    return { ...walkCode(compiled, false, isCounting, hosted.code.plan.maxIterations), groups };
+  };
+  const patience = (plannedSteps ?? 0) >= MANY_STEPS ? PATIENCE.first : PATIENCE.usual;
+  const isAtOnce = isForced("lowering") || isForced("interning");
+  return new TieredWalker(hosted, () => withinUnits(STEP_LIMITS.units, lower), isAtOnce ? 0 : patience);
+}
