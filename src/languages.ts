@@ -6,6 +6,7 @@ import { stepsWith } from "./steps/language.js";
 import type { Model } from "./steps/model.js";
 
 export type {
+  Additions,
   CompileTlaOptions,
   GraphVisitor,
   PlusCalOptions,

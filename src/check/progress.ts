@@ -33,6 +33,7 @@ export class ProgressReporter {
       ...(isAmongInitial && { isAmongInitial }),
       ...(workers !== undefined && { workers }),
       ...(activity !== undefined && { activity }),
+      ...(activity !== undefined && counters.end === "exhausted" && { isExhausted: true }),
     });
   }
 

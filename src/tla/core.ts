@@ -183,6 +183,18 @@ export interface SpecInput {
   readonly renewed?: readonly string[] | undefined;
   /** Missing if the spec uses neither files nor the environment. */
   readonly data?: SpecData | undefined;
+  readonly additions?: Additions | undefined;
+}
+
+/** What the flags of `everystep tlc` add to a configuration. */
+export interface Additions {
+  /** Expressions of the root module. */
+  readonly invariants?: readonly string[] | undefined;
+  readonly postconditions?: readonly { readonly module: string; readonly name: string }[] | undefined;
+  /** A counterexample in JSON to follow, its number of states, and the position where its loop starts, or else 0. */
+  readonly trace?: { readonly file: string; readonly length: number; readonly loop: number } | undefined;
+  /** The fields of `TLCGet("config")` in a simulation. */
+  readonly config?: { readonly mode: string; readonly depth: number; readonly traces: number } | undefined;
 }
 
 export interface ModuleNote {

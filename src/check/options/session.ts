@@ -100,6 +100,8 @@ export interface Progress {
   readonly seconds: number;
   /** True while the initial states are being listed. */
   readonly isAmongInitial?: boolean | undefined;
+  /** True if all states are found, and an `activity` follows. */
+  readonly isExhausted?: boolean | undefined;
   /** A phrase such as "checking liveness", while something other than the search runs. Its wording may change. */
   readonly activity?: string | undefined;
   /** True while the trace of a find is being shortened. */

@@ -5,7 +5,7 @@ import { locationOf } from "../../base/module-location.js";
 import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
 import type { CheckResult, NamedValue } from "../../engine/result.js";
-import type { GraphVisitor, TlcAction, TlcTrace } from "../../languages.js";
+import type { GraphVisitor, TlcAction, TlcState, TlcTrace } from "../../languages.js";
 import { replaceFile, writeFully } from "../../node/atomic-write.js";
 import { orCannotWrite, writeOutput } from "../../node/files.js";
 import { defaultMemory } from "../../node/free-memory.js";
@@ -15,7 +15,7 @@ import { escapeDot } from "../../report/printable-text.js";
 import { withRoomBesideHeap } from "./heap-size.js";
 import type { Job } from "./load.js";
 import { codes, formatLocation, formatNow } from "./messages.js";
-import { snapshotOf, TRACE } from "./outputs.js";
+import { snapshotOf, traceOutput } from "./outputs.js";
 import { formatAction, formatState, formatValue } from "./traces.js";
 
 /* `-dump`, `-coverage` and `-dumpTrace`. The first two visit the states of the check again, in one thread. */
@@ -72,19 +72,27 @@ function writeGraph(job: Job, result: CheckResult, options: readonly string[], w
     const colour = isColoured ? cached(colours, action.name, () => ((colours.size + 1) % COLOURS) + 1) : "black";
     write(`${from} -> ${to} [label=${label},color="${colour}",fontcolor="${colour}"];\n`);
   };
+  const textsOf = (state: Omit<TlcState, "action">) => {
+    const tooltip = quoteForDot(formatState(job, state));
+    return { tooltip, label: state.alias ? quoteForDot(formatState(job, { ...state, values: state.alias })) : tooltip };
+  };
+  // TLC adds the stuttering steps only for a check of liveness.
+  const hasStuttering = options.includes("stuttering") && job.view.claims.some(({ part }) => part === "liveness");
   /** The targets of excluded steps have negative numbers. */
   const outside = new Map<string, number>();
   const excluded: GraphVisitor["excluded"] = (from, state, action, constraint) => {
-    const label = quoteForDot(formatState(job, state));
-    const to = cached(outside, label, () => -1 - outside.size);
+    const { label, tooltip } = textsOf(state);
+    const to = cached(outside, tooltip, () => -1 - outside.size);
     writeEdge(from + 1, to, action, `\n${formatLocation(job.model.source, constraint)}`);
-    write(`${to} [label=${label},tooltip=${label},style = filled, fillcolor=lightyellow];\n`);
+    write(`${to} [label=${label},tooltip=${tooltip},style = filled, fillcolor=lightyellow];\n`);
   };
   visit(job, result, {
     ...(options.includes("constrained") && { excluded }),
+    hasAlias: true,
     state: (number, state, depth) => {
-      const label = quoteForDot(formatState(job, state));
-      write(`${number + 1} [label=${label},${depth === 1 ? "style = filled]" : `tooltip=${label}];`}\n`);
+      const { label, tooltip } = textsOf(state);
+      write(`${number + 1} [label=${label},${depth === 1 ? "style = filled]" : `tooltip=${tooltip}];`}\n`);
+      if (hasStuttering) write(`${number + 1} -> ${number + 1} [style="dashed",color="lightgray"];\n`);
       if (levels[depth - 1]?.push(number + 1) === undefined) levels.push([number + 1]);
     },
     step: (from, to, action) => {
@@ -136,12 +144,16 @@ export function writeTraceFiles(job: Job, trace: TlcTrace): void {
   for (const { format, file } of job.flags.traceFiles) {
     const formats = {
       json: () => formatJson(job, trace),
+      // The binary format belongs to Java. `-loadTrace tlc` reads this file all the same.
+      tlc: () => formatJson(job, trace),
       tla: () => formatModule(file, `CounterExample == \n\t${formatValue(counterExampleOf(job, trace))}\n`),
       tlcplain: () => formatModule(file, `Trace == ${formatStates(trace)}`),
+      tlcaction: () => formatModule(file, formatActions(trace), job.model.name),
+      tlctespec: () => formatModule(file, formatTraceSpec(trace), job.model.name),
       dot: () => formatDot(job, trace),
     };
     orCannotWrite(file, () => mkdirSync(dirname(file), { recursive: true }));
-    refuseOutput(file, TRACE, job.inputs);
+    refuseOutput(file, traceOutput(format), job.inputs);
     writeOutput(file, formats[format]());
     job.out.line(JSON.stringify(`CounterExample written: ${file}`));
   }
@@ -174,8 +186,33 @@ function counterExampleOf({ model }: Job, trace: TlcTrace): Datum {
 }
 
 function formatJson(job: Job, trace: TlcTrace): string {
-  const vars = job.view.spec.variables.map(({ name }) => name);
-  return JSON.stringify({ counterexample: jsonOf(counterExampleOf(job, trace)), vars });
+  return JSON.stringify({ counterexample: jsonOf(counterExampleOf(job, trace)), vars: namesOf(trace) });
+}
+
+/** The variables, or the fields of `ALIAS`. */
+function namesOf({ states }: TlcTrace): readonly string[] {
+  return [...new Set(states.flatMap(({ values }) => values.map(({ name }) => name)))];
+}
+
+/** Defines an action constraint that allows only the actions of the trace, in their order. */
+function formatActions(trace: TlcTrace): string {
+  const steps = stepsOf(trace).map(({ from, action }) => `\\/ ${from + 1} = _idx /\\ ${formatAction(action)}\n`);
+  const next = `_next(_idx) ==\n${steps.join("") || "FALSE\n"}`;
+  return `_length == ${steps.length}\n\n${next}\n_actionConstraint ==\n_next(TLCGet("level"))\n`;
+}
+
+/** Defines a specification whose only behaviour is the trace. */
+function formatTraceSpec(trace: TlcTrace): string {
+  const names = namesOf(trace);
+  const equal = (prime: string, at: string) => names.map((name) => `/\\ ${name}${prime} = Trace[${at}].${name}\n`);
+  const vars = `<<${names.join(", ")}>>`;
+  return `Trace == ${formatStates(trace)}
+
+_init ==\n${equal("", "1").join("")}
+_next ==\n\\E i, j \\in DOMAIN Trace :\n/\\ i = TLCGet("level")\n/\\ j = i + 1\n${equal("'", "j").join("")}
+_terminating == UNCHANGED ${vars}
+
+_spec == _init /\\ [][_next \\/ _terminating]_${vars}\n`;
 }
 
 function jsonOf(value: Datum): unknown {
@@ -201,6 +238,7 @@ function formatStates({ states }: TlcTrace): string {
   return `<<\n${states.map(({ values }) => formatValue(recordOf(values))).join(",\n")}\n>>`;
 }
 
-function formatModule(file: string, definition: string): string {
-  return `---- MODULE ${basename(file, extname(file))} ----\nLOCAL INSTANCE TLC\n\n${definition}\n====\n`;
+function formatModule(file: string, definition: string, base?: string): string {
+  const head = `---- MODULE ${basename(file, extname(file))} ----\n${base ? `EXTENDS ${base}, Naturals\n` : ""}`;
+  return `${head}LOCAL INSTANCE TLC\n\n${definition}\n====\n`;
 }

@@ -1,10 +1,11 @@
 import { existsSync } from "node:fs";
 import { dirname, isAbsolute, join, resolve } from "node:path";
+import { quoteForShell } from "../../base/advised-command.js";
 import { type Diagnostic, isError } from "../../base/diagnostic.js";
 import { locationOf } from "../../base/module-location.js";
 import type { Source } from "../../base/source.js";
 import type { Outline } from "../../engine/outline.js";
-import { loadTla, type TlaCompilation, type TlcView } from "../../languages.js";
+import { type Additions, loadTla, type TlaCompilation, type TlcView } from "../../languages.js";
 import { tlcHost } from "../../node/data-files.js";
 import { orCallError } from "../../node/errors.js";
 import { hasEnding, withActualEnding } from "../../node/file-names.js";
@@ -15,7 +16,8 @@ import { sanitize } from "../../report/printable-text.js";
 import { formatRemarkSentence } from "../../report/remarks/format.js";
 import { plain } from "../../report/style.js";
 import { onLargeSpec, readSpec } from "../read-spec.js";
-import type { TlcFlags } from "./flags.js";
+import { additionsOf } from "./additions.js";
+import { type TlcFlags, unsupported } from "./flags.js";
 import { withRoomBesideHeap } from "./heap-size.js";
 import { codes, formatLocation, formatNow, type Messages } from "./messages.js";
 import { refuseOutputs } from "./outputs.js";
@@ -28,6 +30,7 @@ export interface Job {
   readonly prints: UserOutput;
   readonly model: Outline;
   readonly view: TlcView;
+  readonly additions: Additions;
   /** The paths of the files that the model reads. */
   readonly inputs: readonly string[];
 }
@@ -47,7 +50,8 @@ export async function loadJob(flags: TlcFlags, out: Messages, prints: UserOutput
     inputs.push(path);
     return readFitting(path);
   };
-  const { name, folders, files, findModule } = moduleFinder(flags, read);
+  const { name, folders, folderHint, files, findModule } = moduleFinder(flags, read);
+  const additions = additionsOf(flags);
   refuseOutputs(flags, []);
   const configName = configOf(name, flags.config);
   const config = readConfig(configName, read);
@@ -67,6 +71,8 @@ export async function loadJob(flags: TlcFlags, out: Messages, prints: UserOutput
       findModule,
       findJavaClass: javaClassFinder(folders),
       folders,
+      folderHint,
+      additions,
       host: tlcHost(flags, (path) => inputs.push(path)),
       // An assumption prints only after all modules have been read.
       onPrint: (line) => {
@@ -105,23 +111,36 @@ export async function loadJob(flags: TlcFlags, out: Messages, prints: UserOutput
   if (model.dataError !== undefined) throw model.dataError;
   for (const each of diagnostics) out.warning(describe([each], source).replace(/^warning /, ""));
   for (const remark of model.moduleRemarks ?? []) out.note(codes.general, formatRemarkSentence(remark));
-  return { flags, out, prints, model, view: new TlcView(model), inputs };
+  return { flags, out, prints, model, view: new TlcView(model), additions, inputs };
 }
 
 /** `name` is the file of the root module. `files` grows by those that `findModule` finds. */
 export function moduleFinder(flags: TlcFlags, read: (path: string) => string) {
   const name = hasEnding(flags.module, ".tla") ? flags.module : `${flags.module}.tla`;
   const near = isAbsolute(name) ? [dirname(name)] : [".", dirname(name)];
-  const folders = [
-    ...new Set([...near, ...flags.library, ...flags.classPath.filter((each) => !/\.jar$|\*$/.test(each))]),
-  ];
+  const ofClassPath = flags.classPath.filter((each) => !/\.jar$|\*$|^$/.test(each));
+  const folders = [...new Set([...near, ...flags.library, ...ofClassPath])];
+  const folderHint = "add the folder that has the file with `-DTLA-Library=DIR`. Jars are not read, so unpack them";
   const files = new Set([name]);
   const findModule = (module: string) => {
     const found = folders.map((folder) => join(folder, `${module}.tla`)).find((each) => existsSync(each));
     if (found !== undefined) files.add(found);
     return found === undefined ? undefined : { name: found, text: read(found) };
   };
-  return { name, folders, files, findModule };
+  return { name, folders, folderHint, files, findModule };
+}
+
+/** @throws FlagError if a flag is not supported. It names a command for the same files. */
+export function refuseUnsupported(flags: TlcFlags): void {
+  if (flags.refused === undefined) return;
+  const [command, options, effect] = flags.refused.instead;
+  const { name, folders } = moduleFinder(flags, readSpec);
+  const config = flags.config === undefined ? [] : ["--config", configOf(name, flags.config)];
+  const others = folders.filter((folder) => existsSync(folder) && resolve(folder) !== resolve(dirname(name)));
+  const words = [name, ...config, ...others.flatMap((folder) => ["--library", folder])];
+  if (command === "check" && flags.switches.has("-deadlock")) words.push("--no-deadlock");
+  const call = `everystep ${command} ${words.map((word) => quoteForShell(word)).join(" ")}${options}`;
+  throw unsupported(flags.refused.flag, `\`${call}\` ${effect}`);
 }
 
 /** Prints the lines of SANY from which an editor takes the file of each module, and the places of errors. */

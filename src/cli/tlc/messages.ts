@@ -43,6 +43,7 @@ export const codes = {
   version: 2262,
   counterexample: 2264,
   checkedTemporal: 2267,
+  initialProgress: 2269,
   postconditionFalse: 2404,
   postconditionError: 2405,
   actionCoverage: 2772,

@@ -1,9 +1,10 @@
-import { existsSync } from "node:fs";
+import { existsSync, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
+import { orCannotWrite } from "../../node/files.js";
 import { type Output, refuseOutput } from "../../node/outputs.js";
-import type { TlcFlags } from "./flags.js";
+import type { TlcFlags, TraceFormat } from "./flags.js";
 
-const TRACE_MODULE = /^---- MODULE .* ----\nLOCAL INSTANCE TLC\n\n(CounterExample|Trace) == /;
+const TRACE_MODULE = /^---- MODULE .* ----\n(EXTENDS .*\n)?LOCAL INSTANCE TLC\n\n(CounterExample|Trace|_length) == /;
 const OTHER_TRACE = /^(\{"counterexample":|digraph (CounterExample|MyGraph))/;
 
 /** A file of `-dumpTrace`. A script may have created it empty. */
@@ -12,6 +13,11 @@ export const TRACE: Output = {
   isExclusive: true,
 };
 
+/** TLC itself writes the format `tlc` with gzip. */
+export function traceOutput(format: TraceFormat): Output {
+  return format === "tlc" ? { ...TRACE, isOwn: (start) => start[0] === "\x1f" || OTHER_TRACE.test(start) } : TRACE;
+}
+
 /** A file of `-simulate file=`. */
 export const WALK: Output = {
   isOwn: (start) => /^-+ MODULE .* -+\s+(\\\*.*\s+)?STATE_1 ==/.test(start),
@@ -19,6 +25,15 @@ export const WALK: Output = {
 };
 
 const DUMP: Output = { isOwn: (start) => /^(State \d+:|strict digraph DiskGraph)/.test(start), isExclusive: true };
+
+/** Replaces `${metadir}` at the start of the file of `-dump` by the folder of states, and creates that. */
+export function placeDump(flags: TlcFlags): void {
+  const { dump, metadir = "states" } = flags;
+  const file = dump?.file.replace(/^\$\{metadir\}/, () => metadir);
+  if (dump === undefined || file === undefined || file === dump.file) return;
+  orCannotWrite(file, () => mkdirSync(metadir, { recursive: true }));
+  flags.dump = { ...dump, file };
+}
 
 export function snapshotOf(dump: NonNullable<TlcFlags["dump"]>): string | undefined {
   return dump.dot?.includes("snapshot") ? dump.file.replace(/\.dot$/, "_snapshot.dot") : undefined;
@@ -30,5 +45,6 @@ export function refuseOutputs({ dump, traceFiles, userFile }: TlcFlags, inputs: 
   // A module can print any text, so nothing marks an earlier output.
   if (userFile !== undefined) refuseOutput(userFile, {}, inputs);
   // The folder of a trace is created with it.
-  for (const { file } of traceFiles) if (existsSync(dirname(file))) refuseOutput(file, TRACE, inputs);
+  for (const { file, format } of traceFiles)
+    if (existsSync(dirname(file))) refuseOutput(file, traceOutput(format), inputs);
 }

@@ -10,8 +10,9 @@ import { continueAfterReport, termination } from "../supervisor/supervisor-messa
 import { writeOut } from "../terminal.js";
 import type { Failure } from "./failures.js";
 import { FlagError, parseFlags, type TlcFlags } from "./flags.js";
-import { describe, loadJob } from "./load.js";
+import { describe, loadJob, refuseUnsupported } from "./load.js";
 import { codes, formatElapsed, formatNow, Messages } from "./messages.js";
+import { placeDump } from "./outputs.js";
 import { runSany, SANY } from "./sany.js";
 import { runSearch } from "./search.js";
 import { printSimulationCounts, runSimulation } from "./simulation.js";
@@ -24,8 +25,10 @@ export async function runTlc(args: readonly string[], write: (text: string) => v
   let out = new Messages(write, { switches: new Set(args.includes("-tool") ? ["-tool"] : []), suppressed: new Set() });
   let status = 255;
   try {
-    if (args.includes(SANY)) return await runSany(args, out);
+    if (args.some((word) => SANY.test(word))) return await runSany(args, out);
     const flags = parseFlags(args);
+    refuseUnsupported(flags);
+    placeDump(flags);
     out = new Messages(write, flags);
     useLanguage("tla");
     if (ended === undefined) status = await run(flags, out);
@@ -38,8 +41,8 @@ export async function runTlc(args: readonly string[], write: (text: string) => v
       out.caution("The search was stopped before it had described the trace.");
       status = failure.status;
     } else {
-      const reason = ended.cut === "memory" ? "ran out of memory" : "was stopped in the middle of an evaluation";
-      out.error(codes.general, `The search ${reason}, so there is no verdict.`);
+      if (ended.cut === "memory") out.error(codes.general, "The search ran out of memory, so there is no verdict.");
+      else out.caution("The search was stopped in the middle of an evaluation, so there is no verdict.");
       if (flags.simulation !== undefined) printSimulationCounts(out, ended.progress?.states ?? 0, flags.seed);
     }
   } catch (error) {

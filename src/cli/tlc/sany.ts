@@ -13,7 +13,7 @@ import { formatLocation, type Messages } from "./messages.js";
 
 /* `everystep tlc tla2sany.SANY`: reads modules, with the lines and exit statuses of SANY. */
 
-export const SANY = "tla2sany.SANY";
+export const SANY = /^tla2sany\.(drivers\.)?SANY$/;
 
 const FATAL = 255;
 const SEMANTIC_ERROR = 4;
@@ -44,9 +44,10 @@ export async function runSany(args: readonly string[], out: Messages): Promise<n
 }
 
 function parseSanyFlags(args: readonly string[]): SanyFlags {
-  const java = parseWords(args.slice(0, args.indexOf(SANY)));
-  if (java.module !== "") throw new FlagError(`\`${java.module}\` must come after \`${SANY}\``);
-  const rest = args.slice(args.indexOf(SANY) + 1);
+  const at = args.findIndex((word) => SANY.test(word));
+  const java = parseWords(args.slice(0, at));
+  if (java.module !== "") throw new FlagError(`\`${java.module}\` must come after \`${args[at]}\``);
+  const rest = args.slice(at + 1);
   const switches = new Set<string>();
   while (rest[0]?.startsWith("-")) {
     const word = rest.shift() ?? "";

@@ -37,7 +37,7 @@ export const PROGRESS_SECONDS = 60;
  * search, and its memory is full. Compiled code can use the disk.
  */
 export async function runSearch(job: Job): Promise<number | undefined> {
-  const { out, view, model } = job;
+  const { out, view, model, additions } = job;
   if (view.isTautology()) {
     out.error(codes.tautology, "Temporal formula is a tautology (its negation is unsatisfiable).");
     return 77;
@@ -46,24 +46,19 @@ export async function runSearch(job: Job): Promise<number | undefined> {
   if (hasLiveness && view.spec.symmetry !== undefined)
     out.caution("With SYMMETRY, the verdict on liveness can be wrong. `everystep check` visits every state for it.");
   out.note(codes.computingInitial, "Computing initial states...");
-  const { result, isInterrupted, listing } = await search(job);
+  const phases = new Phases(job);
+  const { result, isInterrupted, listing } = await search(job, phases);
   const { counts, cut } = result;
   if (cut?.kind === "memory" && hasFallback(job, listing)) return undefined;
   const failures = failuresOf(job, result);
   const unlisted = listing === undefined ? failures : failures.filter(({ isPassable }) => !isPassable);
   const hasEndedAtStart = counts.steps === 0 && !result.exact && unlisted.every(({ isInitial }) => isInitial);
-  const initial = hasEndedAtStart || cut !== undefined ? counts.initial : view.countInitial();
+  if (!hasEndedAtStart) phases.endInitial(counts.initial);
+  const initial = phases.initial ?? counts.initial;
   const queue = Math.max(0, result.unexplored - (unlisted[0]?.unqueued ?? 0));
   const now = { ...counts, steps: initial + counts.steps, queue, seconds: result.seconds };
-  if (!hasEndedAtStart && !listing?.hasPrintedInitial) {
-    printInitial(job, initial, counts.initial);
-    printEngine(job, result);
-  }
-  if (hasLiveness && result.exact) {
-    printProgress(job, now);
-    const text = `for the complete state space with ${counts.states} total distinct states at (${formatNow()})`;
-    out.note(codes.checkingTemporal, `Checking temporal properties ${text}`);
-  }
+  if (!hasEndedAtStart && !listing?.hasPrintedInitial) printEngine(job, result);
+  if (result.exact) phases.beginLiveness(now);
   for (const finding of listRemarks("finding", result)) {
     const text = `${sanitize(finding.message)}\n${formatLocation(model.source, finding.span)}`;
     if (finding.code === "update outside domain" || finding.code === "no fair behaviour") out.warning(text);
@@ -73,6 +68,9 @@ export async function runSearch(job: Job): Promise<number | undefined> {
   const last = printFailures(job, unlisted, listing?.lastTrace);
   if (hasLiveness && result.exact)
     out.note(codes.checkedTemporal, `Finished checking temporal properties at ${formatNow()}`);
+  const length = additions.trace?.length ?? 0;
+  if (result.exact && failures.length === 0 && counts.depth < length)
+    out.caution(`The spec follows only the first ${counts.depth} of the ${length} states of the trace.`);
   const isStopRequested = !isInterrupted && (cut?.kind === "time" || isRequested(cut));
   const isConcluded = result.exact && (result.status !== "fails" || result.faults.some(isOfPostcondition));
   const isLost = hasEndedAtStart || (cut !== undefined && !isStopRequested);
@@ -109,17 +107,17 @@ interface Searched {
 }
 
 /** Only the interpreter lists all violations. So under `-continue`, compiled code first looks whether there is one. */
-async function search(job: Job): Promise<Searched> {
+async function search(job: Job, phases: Phases): Promise<Searched> {
   const { switches, seconds, isNewestFirst, isFirstOnly } = job.flags;
-  if (!switches.has("-continue") || isFirstOnly) return searchOnce(job, seconds);
-  const listing = new Listing(job, (generated, distinct) => printInitial(job, generated, distinct));
-  if (isNewestFirst || job.view.isWriting()) return searchOnce(job, seconds, listing);
+  if (!switches.has("-continue") || isFirstOnly) return searchOnce(job, phases, seconds);
+  const listing = new Listing(job, (generated, distinct) => phases.endInitial(distinct, generated));
+  if (isNewestFirst || job.view.isWriting()) return searchOnce(job, phases, seconds, listing);
   const rewindPrints = job.prints.mark();
-  const first = await searchOnce(job, seconds);
+  const first = await searchOnce(job, phases, seconds);
   if (first.isInterrupted || !failuresOf(job, first.result).some(({ isPassable }) => isPassable)) return first;
   rewindPrints();
   await reclaimMemory(job.flags.memory ?? defaultMemory().bytes);
-  const second = await searchOnce(job, seconds && Math.max(1, seconds - first.result.seconds), listing);
+  const second = await searchOnce(job, phases, seconds && Math.max(1, seconds - first.result.seconds), listing);
   const { cut, status } = second.result;
   // A stop before the first violation must not hide it.
   if (cut !== undefined && cut.kind !== "memory" && status !== "fails")
@@ -127,16 +125,10 @@ async function search(job: Job): Promise<Searched> {
   return second;
 }
 
-async function searchOnce(job: Job, seconds: number | undefined, listing?: Listing): Promise<Searched> {
+async function searchOnce(job: Job, phases: Phases, seconds: number | undefined, listing?: Listing): Promise<Searched> {
   const { workers, switches, isTemporalAtEnd, isFirstOnly, isNewestFirst } = job.flags;
   send({ kind: "fallback", hasFallback: hasFallback(job, listing) });
   const interrupt = new Interrupt();
-  let due = FIRST_PROGRESS_SECONDS;
-  const onProgress = (now: Progress): void => {
-    if (now.seconds < due) return;
-    due = now.seconds + PROGRESS_SECONDS;
-    printProgress(job, { ...now, steps: Math.max(now.steps, now.states) });
-  };
   try {
     const options = {
       continue: switches.has("-continue") && isFirstOnly,
@@ -145,7 +137,7 @@ async function searchOnce(job: Job, seconds: number | undefined, listing?: Listi
       ...((listing || isNewestFirst) && { onSlowdown: () => {} }),
       seconds,
       signal: interrupt.signal,
-      onProgress,
+      onProgress: (now: Progress) => phases.follow(now),
       onDecided: (found?: Untraced) => found && keepUntraced(job, found),
       isTemporalAtEnd: isTemporalAtEnd || switches.has("-continue"),
     };
@@ -173,7 +165,10 @@ function printVerdict({ out, view }: Job, result: CheckResult, hasFailed: boolea
   const open = counts.states === 0 ? undefined : claims.find(({ status }) => /undecided|not checked/.test(status));
   if (cut !== undefined || !exact) {
     const reasons: Record<string, string> = { memory: "ran out of memory", disk: "could not write to the disk" };
-    out.error(codes.general, `The search ${reasons[cut?.kind ?? ""] ?? "was interrupted"}, so there is no verdict.`);
+    const reason = reasons[cut?.kind ?? ""];
+    // After a signal, TLC prints no error, and scripts look for one.
+    if (reason === undefined) out.caution("The search was interrupted, so there is no verdict.");
+    else out.error(codes.general, `The search ${reason}, so there is no verdict.`);
     return 255;
   }
   if (open !== undefined) {
@@ -202,6 +197,42 @@ function printEngine({ out, model, flags }: Job, { engine, remarks }: CheckResul
   for (const note of listRemarks("note", { remarks }))
     if (note.code === "search slowed") out.line(formatSlowdown(note, model.source, plain));
   out.line(`Searched by ${name}${engine.isLowered ? ", with the model lowered" : ""}.`);
+}
+
+/** Prints the progress, and the end of each phase when it happens. A search that starts again repeats none. */
+class Phases {
+  /** The number of initial states with their repetitions, once all are found. */
+  initial: number | undefined;
+  #isInLiveness = false;
+  #due = FIRST_PROGRESS_SECONDS;
+
+  constructor(readonly job: Job) {}
+
+  follow(progress: Progress): void {
+    const { out, flags } = this.job;
+    if (!progress.isAmongInitial) this.endInitial(progress.states);
+    const now = { ...progress, steps: (this.initial ?? 0) + progress.steps };
+    // Under `-continue`, another search may follow.
+    if (now.isExhausted && !flags.switches.has("-continue")) this.beginLiveness(now);
+    if (now.seconds < this.#due) return;
+    this.#due = now.seconds + PROGRESS_SECONDS;
+    if (this.initial === undefined) out.note(codes.initialProgress, `Computed ${now.states} initial states...`);
+    else printProgress(this.job, now);
+  }
+
+  endInitial(distinct: number, generated?: number): void {
+    if (this.initial !== undefined) return;
+    this.initial = generated ?? this.job.view.countInitial();
+    printInitial(this.job, this.initial, distinct);
+  }
+
+  beginLiveness(now: Progress): void {
+    if (this.#isInLiveness || !this.job.view.claims.some(({ part }) => part === "liveness")) return;
+    this.#isInLiveness = true;
+    printProgress(this.job, now);
+    const text = `for the complete state space with ${now.states} total distinct states at (${formatNow()})`;
+    this.job.out.note(codes.checkingTemporal, `Checking temporal properties ${text}`);
+  }
 }
 
 function printInitial({ out }: Job, generated: number, distinct: number): void {

@@ -12,6 +12,9 @@ import { codes, formatNow, type Messages } from "./messages.js";
 import { conclude, FIRST_PROGRESS_SECONDS, PROGRESS_SECONDS } from "./search.js";
 import { walkWriter } from "./walk-files.js";
 
+/** A walk can start in a set that is too large to list. */
+const MAX_COUNTED_INITIAL = 10_000;
+
 /** Simulates the model, prints the result, and returns the exit status. */
 export async function runSimulation(job: Job): Promise<number> {
   const { flags, out, model } = job;
@@ -26,7 +29,7 @@ export async function runSimulation(job: Job): Promise<number> {
     steps: depth < 0 ? 2 ** 31 - 1 : depth,
     seconds,
     isEndedByViolation: true,
-    picksActionFirst: true,
+    picksActionFirst: !flags.isGenerating,
     onWalk: simulation?.file === undefined ? undefined : walkWriter(job, simulation.file),
     described: "failures",
     onProgress: (now) => progress.update(now),
@@ -44,15 +47,15 @@ export async function runSimulation(job: Job): Promise<number> {
   const failures = failuresOf(job, result);
   const last = printFailures(job, failures);
   const { runs, steps } = result;
-  const isFalse = printPostconditions(
-    job,
-    conclude(job, { states: 0, initial: runs, steps, depth, outside: 0 }, failures),
-  );
+  const counts = { states: 0, initial: runs, steps, depth, outside: 0 };
+  const isFalse = result.stopped !== "interrupted" && printPostconditions(job, conclude(job, counts, failures));
   if (last === undefined && result.sample?.states.length === 0)
     out.caution("There is no initial state, so nothing was checked. `everystep check` shows why.");
   if (flags.switches.has("-coverage")) out.caution("A simulation has no coverage.");
-  progress.print(runs + steps);
-  printSimulationCounts(out, runs + steps, seed);
+  // Like TLC, `-generate` counts each initial state once, and one successor for each step.
+  const generated = steps + (flags.isGenerating ? job.view.countInitial(MAX_COUNTED_INITIAL) : runs);
+  progress.print(generated);
+  printSimulationCounts(out, generated, seed);
   return last?.status ?? (isFalse ? 10 : result.stopped === "interrupted" ? 255 : 0);
 }
 

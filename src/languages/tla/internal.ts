@@ -1,6 +1,7 @@
 /* All that the command and the explorer need of TLA+. They get it from `loadTla`. Users get only index.ts. */
 
 export type { CompileTlaOptions, TlaCompilation } from "../../tla/compile.js";
+export type { Additions } from "../../tla/core.js";
 export { defaultConfig } from "../../tla/default-config.js";
 export { readVariables } from "../../tla/engine/read-variables.js";
 export type { TlcAction } from "../../tla/engine/tlc-actions.js";

@@ -7,6 +7,7 @@ import { hasForm } from "../plain-data.js";
 import { formatCalls, formatHiddenAccesses, formatStep } from "../step.js";
 import type { TitledTrace } from "../titled-traces.js";
 import { entriesOf } from "../untyped-values.js";
+import { declaredForm } from "./itf-declared.js";
 import { type Form, type Itf, variableForm } from "./itf-forms.js";
 
 /*
@@ -43,7 +44,8 @@ export function itfHead(
   valuesOf = (slot: number): readonly Datum[] => trace.states.map(({ values }) => values[slot] ?? null),
 ) {
   const forms = trace.variables.map((variable, slot): Form => {
-    if (!notationOf(trace.language).isTyped) return variableForm(valuesOf(slot));
+    if (!notationOf(trace.language).isTyped)
+      return declaredForm(variable.declaredType ?? "", valuesOf(slot)) ?? variableForm(valuesOf(slot));
     const type = variable.type ?? typeOfValues(valuesOf(slot));
     return { type: formatType(type), write: (datum) => toItf(datum, type) };
   });

@@ -305,7 +305,7 @@ export class Effects {
   }
 
   #named(name: string): Value {
-    const { heap, options, checksDeadlock } = this.#machine;
+    const { heap, spec, options, checksDeadlock } = this.#machine;
     const record = (fields: Record<string, Datum>): Value => fromDatum(heap, { record: Object.entries(fields) });
     if (LAGGING_KEYS.includes(name)) this.#refuse?.();
     const counts = this.#counts();
@@ -318,7 +318,8 @@ export class Effects {
         return record({ ...counts, worker: 0 });
       case "config": {
         const seed = { string: String(options.seed ?? 0) };
-        return record({ mode: { string: options.mode ?? "bfs" }, deadlock: checksDeadlock, worker: 1, seed });
+        const { mode = options.mode ?? "bfs", ...limits } = spec.input.additions?.config ?? {};
+        return record({ mode: { string: mode }, ...limits, deadlock: checksDeadlock, worker: 1, seed });
       }
       case "revision":
         return fromDatum(heap, REVISION);

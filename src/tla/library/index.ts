@@ -3,6 +3,7 @@ import { Bags, BagsExt } from "./bags.js";
 import { CSV } from "./data/csv.js";
 import { IOUtils } from "./data/io-utils.js";
 import { Json } from "./data/json.js";
+import { _Replay } from "./data/replay.js";
 import { GraphViz, SVG } from "./formats.js";
 import { Graphs, Relation, UndirectedGraphs, VectorClocks } from "./graphs.js";
 import type { LibraryModule, Native } from "./native.js";
@@ -21,6 +22,7 @@ export { UNREAD_WRITE } from "./tlc.js";
 
 const standard = {
   _Possible,
+  _Replay,
   Bags,
   FiniteSets,
   Integers,

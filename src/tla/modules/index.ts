@@ -9,6 +9,7 @@ import { type Chosen, definedByHand, NO_TRANSLATION } from "../pluscal/algorithm
 import type * as ast from "../syntax/ast.js";
 import { parseConfig } from "../syntax/config.js";
 import { parseExpression } from "../syntax/parse.js";
+import { resolveAdditions } from "./additions.js";
 import { Constants, type Given } from "./constants.js";
 import { type Context, contextOf, definitionOf } from "./context.js";
 import { resolve } from "./expressions.js";
@@ -29,6 +30,7 @@ export interface LoadOptions extends TextFile, ModuleFinder {
   readonly config: TextFile;
   readonly constants?: Readonly<Record<string, string>> | undefined;
   readonly claims?: readonly string[] | undefined;
+  readonly additions?: SpecInput["additions"];
 }
 
 export interface Loaded {
@@ -142,19 +144,20 @@ export function guarded<T>(problems: Problems, start: number, run: () => T): T |
 
 function load(loader: Loader, options: LoadOptions): Spec | undefined {
   const { problems, files } = loader;
-  const { name, text, constants = {}, claims = [] } = options;
+  const { name, text, constants = {}, claims = [], additions } = options;
   const configFile = { name: options.config.name, text: options.config.text };
   const start = files.add(configFile, true);
   const { config, interned, diagnostics } = parseConfig(configFile.text, start);
   for (const diagnostic of diagnostics) problems.add(diagnostic);
   const root = loader.loadRoot();
   if (root === undefined) return undefined;
+  const context = contextOf(loader, root, problems);
+  const withAdditions = resolveAdditions(context, additions ?? {});
   const overrides = new Overrides(loader, { followsTlc: options.pluscal === "tlc" });
   const levels = new Levels(loader, problems);
   levels.checkAll();
   if (config === undefined || root.isIncomplete) return undefined;
 
-  const context = contextOf(loader, root, problems);
   const modelValues = new Set(
     config.constants.flatMap((each) => (each.kind === "value" ? modelValuesIn(each.value) : [])),
   );
@@ -167,7 +170,7 @@ function load(loader: Loader, options: LoadOptions): Spec | undefined {
   bound.bind(config.constants, given, configSpan);
   const levelOf = (each: Definition | Declaration): number =>
     bound.replaced.get(each) ?? (each.kind === "definition" ? levels.of(each) : 0);
-  const sections = bindSections(context, config, claims, levelOf, configSpan);
+  const sections = withAdditions(bindSections(context, config, claims, levelOf, configSpan));
   loader.isSealed = true;
   if (problems.hasError) return undefined;
 
@@ -182,6 +185,7 @@ function load(loader: Loader, options: LoadOptions): Spec | undefined {
       claims: [...claims],
       pluscal: options.pluscal ?? "auto",
       ...(options.renewed && { renewed: options.renewed }),
+      ...(additions && { additions }),
     },
     source: files.source,
     pluscal: loader.pluscal,

@@ -28,6 +28,8 @@ export interface ModuleFinder {
   findModule(module: string): TextFile | undefined;
   /** The folders that `findModule` searches, for the message about a missing module. */
   readonly folders?: readonly string[] | undefined;
+  /** How to add such a folder, if not with `--library`. */
+  readonly folderHint?: string | undefined;
   /** What to check of a module with PlusCal. Default: `auto`. */
   readonly pluscal?: PlusCalChoice | undefined;
   /** The names of the files for which that is `algorithm`. */
@@ -280,12 +282,12 @@ export class Loader {
   }
 
   #reportMissing({ text, span }: ast.Name, problems: Problems): void {
-    const { folders = [] } = this.finder;
+    const { folders = [], folderHint = "add the folder that has the file with `--library DIR`" } = this.finder;
     const where = folders.length === 0 ? "beside the spec" : `in ${joinCode(folders)}`;
     const similar = suggestionHint(text, STANDARD_NAMES);
     const missing = error(codes.module, span, `cannot find the module \`${text}\``, {
       notes: [{ message: `it is not built in, and there is no file \`${text}.tla\` ${where}` }],
-      hint: similar ?? "add the folder that has the file with `--library DIR`",
+      hint: similar ?? folderHint,
     });
     problems.add(withCause(missing, similar === undefined ? "missing module" : undefined));
   }

@@ -30,6 +30,8 @@ export interface TlcState {
   readonly action: TlcAction | undefined;
   /** The variables, or the fields of `ALIAS`. */
   readonly values: readonly NamedValue[];
+  /** In a graph: the fields of `ALIAS`, while `values` has the variables. */
+  readonly alias?: readonly NamedValue[] | undefined;
   /** The value of `VIEW`, if there is one. */
   readonly view: Datum | undefined;
 }
@@ -49,6 +51,8 @@ export interface GraphVisitor {
   step(from: number | undefined, to: number | undefined, action: TlcAction, isNew: boolean): void;
   /** Follows a step that a constraint excludes. `constraint` is the body of the first false one. */
   excluded?(from: number, to: Omit<TlcState, "action">, action: TlcAction, constraint: Span): void;
+  /** True if the states need their `alias`. */
+  readonly hasAlias?: boolean;
   /** True to end the visit early. */
   isStopped?(): boolean;
 }
@@ -102,10 +106,13 @@ export class TlcView {
     return initial === undefined ? [] : [initial, ...this.#machine.instances.map((_, at) => this.#action(at))];
   }
 
-  /** Counts the initial states with their repetitions. */
-  countInitial(): number {
+  /** Counts the initial states with their repetitions. A search may call it before it expands the first one. */
+  countInitial(most = Number.POSITIVE_INFINITY): number {
+    const { effects } = this.#machine;
+    const { isExitRequested } = effects;
     let count = 0;
-    this.#machine.initial({ state: () => ++count > 0, fault: () => false });
+    effects.aside(() => this.#machine.initial({ state: () => ++count < most, fault: () => false }));
+    effects.isExitRequested = isExitRequested;
     return count;
   }
 
@@ -199,6 +206,9 @@ export class TlcView {
     /** The states to expand, if the newest comes first. */
     const stack: number[] = [];
     let count = 0;
+    const describe = (state: State): Omit<TlcState, "action"> => {
+      return { ...this.#describe(state), alias: visitor.hasAlias ? this.#alias(state, state, []) : undefined };
+    };
     const add = (state: State, from: number | undefined, action: TlcAction): boolean => {
       if (count >= most) return false;
       const id = traversal.add(state);
@@ -206,9 +216,9 @@ export class TlcView {
       if (id === numbers.length) numbers.push(isNew ? count++ : undefined);
       if (isNew && system.isNewestFirst) stack.push(id);
       visitor.step(from, numbers[id], action, isNew);
-      if (isNew) visitor.state?.(count - 1, this.#describe(state), state.level);
+      if (isNew) visitor.state?.(count - 1, describe(state), state.level);
       if (from !== undefined && numbers[id] === undefined)
-        visitor.excluded?.(from, this.#describe(state), action, this.#falseConstraint(system, state) ?? action.span);
+        visitor.excluded?.(from, describe(state), action, this.#falseConstraint(system, state) ?? action.span);
       return true;
     };
     const expand = (state: State, id: number): void => {

@@ -1,9 +1,10 @@
-import { spawnSync } from "node:child_process";
-import { cpSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, describe, expect, test } from "vitest";
 import { needs } from "../../support/command.js";
 
 needs("command", "validators");
@@ -25,6 +26,67 @@ test("tlc takes the command line of Java, and writes no file", () => {
   expect([status, stderr]).toEqual([13, ""]);
   expect(stdout).toContain("\n4 states generated, 3 distinct states found, 0 states left on queue.\n");
   expect(readdirSync(folder)).toEqual(before);
+});
+
+/** Runs a line of a script whose `java` is that of the manual. */
+function runWithShim(line: string) {
+  const shim = join(clone, "shim");
+  const [, java = ""] = /```sh java\n([^`]*)```/.exec(readFileSync(inRepository("docs/cli.md"), "utf8")) ?? [];
+  const everystep = `#!/bin/sh\nexec "${process.execPath}" "${inRepository("dist/cli/main.js")}" "$@"\n`;
+  mkdirSync(shim, { recursive: true });
+  writeFileSync(join(shim, "java"), java, { mode: 0o755 });
+  writeFileSync(join(shim, "everystep"), everystep, { mode: 0o755 });
+  const env = { ...process.env, PATH: `${shim}:${process.env.PATH}` };
+  return spawnSync("sh", ["-ec", line], { cwd: clone, env, encoding: "utf8" });
+}
+
+describe.skipIf(process.platform === "win32")("a script for TLC", () => {
+  test("runs unchanged with the `java` of the manual", () => {
+    const algorithm = "(* --algorithm Lamp { variable on = FALSE; { a: on := TRUE } } *)";
+    writeFileSync(join(clone, "Lamp.tla"), `---- MODULE Lamp ----\n${algorithm}\n====\n`);
+    const { status, stdout } = runWithShim(`test "$(java -version 2>&1 | cut -d'"' -f2 | cut -d. -f1)" -ge 11
+      java -cp tla2tools.jar pcal.trans Lamp.tla
+      java -cp tla2tools.jar tla2sany.SANY Lamp.tla
+      java -XX:+UseParallelGC -jar tla2tools.jar -inv '~on' Lamp`);
+    expect(status).toBe(12);
+    expect(stdout).toMatch(/Translation completed.*Linting of module Lamp.*on = TRUE/s);
+  });
+
+  test.each(["-dfid 3", "-recover states", "-debugger nosuspend", "-messagesAsErrors 2200", "-dump class,Writer"])(
+    "can run the command that the refusal of %s names",
+    (flags) => {
+      const files = "-config Own.cfg -deadlock Own";
+      mkdirSync(join(clone, "far away"), { recursive: true });
+      writeFileSync(join(clone, "far away/Far.tla"), "---- MODULE Far ----\nVARIABLE x\n====\n");
+      writeFileSync(
+        join(clone, "Own.tla"),
+        "---- MODULE Own ----\nEXTENDS Far\nI == x = 0\nN == x = 0 /\\ x' = 1\n====\n",
+      );
+      writeFileSync(join(clone, "Own.cfg"), "INIT I NEXT N");
+      const refused = runWithShim(`java '-DTLA-Library=far away' tlc2.TLC ${flags} ${files}`);
+      const [, advised = "false"] = /is not supported: `(.*?)`/.exec(refused.stdout) ?? [];
+      expect([refused.status, runWithShim(advised).status]).toEqual([1, 0]);
+    },
+  );
+
+  test.each([[[]], [["-simulate"]]])("finds no error after a signal, with %j", async (flags) => {
+    const body = String.raw`I == x = 0  N == (x > 0 \/ PrintT("running")) /\ x' = x + 1  Never == TLCGet("level") < 0`;
+    writeFileSync(
+      join(clone, "Endless.tla"),
+      `---- MODULE Endless ----\nEXTENDS Naturals, TLC\nVARIABLE x\n${body}\n====\n`,
+    );
+    writeFileSync(join(clone, "Endless.cfg"), "INIT I NEXT N POSTCONDITION Never");
+    const child = spawn(process.execPath, [inRepository("dist/cli/main.js"), "tlc", "Endless", ...flags], {
+      cwd: clone,
+    });
+    let text = "";
+    child.stdout.on("data", (part) => {
+      text += part;
+      if (text.includes("running") && !child.killed) child.kill("SIGTERM");
+    });
+    const [status] = await once(child, "close");
+    expect([status, /^Error:.*/m.exec(text)?.[0]]).toEqual([255, undefined]);
+  });
 });
 
 test("the script for tlaplus/Examples compares the recorded results", () => {

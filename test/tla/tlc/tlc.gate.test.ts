@@ -118,15 +118,15 @@ describe("flags", () => {
     const flags = `${java} -lncheck final -cleanup -fp 3 -checkpoint 0 -gzip -metadir ${path("meta")}`.split(" ");
     const { status, text } = await tlc("Constraint.tla", ...flags, "-dumptrace", "tlc", path("trace.tlc"));
     expect(status).toBe(0);
-    expect(text).toContain("`-dumpTrace tlc` writes no file");
+    expect(text).not.toContain("Warning");
     expect(readdirSync(folder)).toEqual(before);
   });
 
   test.each([
     ["-dfid 3", "`-dfid` is not supported"],
     ["-simulate file=a", "needs a number of runs"],
-    ["-dump dot,stuttering a", "`-dump stuttering` is not supported"],
-    ["-dumpTrace tlcaction a", "`-dumpTrace tlcaction` is not supported"],
+    ["-dump dot,wavy a", "`-dump wavy` is not supported"],
+    ["-dumpTrace xml a", "`-dumpTrace xml` is not supported"],
     ["-simulate -continue", "`-continue with -simulate` is not supported"],
     ["-workers 0", "needs a positive number"],
     ["-config", "needs a value"],

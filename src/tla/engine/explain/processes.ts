@@ -12,6 +12,7 @@ import { toText } from "../../values/index.js";
 import type { NamedAction } from "../actions.js";
 import type { Machine } from "../machine.js";
 import { load, type State } from "../state.js";
+import { declaredTypes } from "./annotations.js";
 import { attempt, datumOf } from "./parts.js";
 import { Node } from "./walk.js";
 
@@ -59,8 +60,11 @@ export class Processes {
 
   variables(): readonly TraceVariable[] {
     const processes = [...this.#starts.values()].map(({ process }) => process);
-    return this.#machine.spec.variables.map(({ name }) => {
-      const variable = { name, role: "variable", process: undefined } as const;
+    const { variables, source } = this.#machine.spec;
+    const types = declaredTypes(source, variables);
+    return variables.map(({ name }, at) => {
+      const declaredType = types[at];
+      const variable = { name, role: "variable", process: undefined, ...(declaredType && { declaredType }) } as const;
       const owner = this.#ownerOf(name);
       if (owner?.kind === "procedure") return { ...variable, procedure: owner.name };
       if (owner !== undefined) return { ...variable, isLocal: true };

@@ -1,0 +1,220 @@
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterEach, describe, expect, test, vi } from "vitest";
+import { runTlc } from "../../../src/cli/tlc/run.js";
+import { useLanguage } from "../../../src/report/values.js";
+import { temporaryFolder } from "../../support/files.js";
+
+/* The flags that add to a model, and what Java takes from the environment. The expected values are those of TLC. */
+
+const RING = String.raw`VARIABLES x, y
+Init == x = 0 /\ y = "k"
+Up == x < 3 /\ x' = x + 1 /\ y' = y
+Back == x = 3 /\ x' = 0 /\ y' = y
+Skip == x = 0 /\ x' = 2 /\ y' = y
+Next == Up \/ Back \/ Skip
+Spec == Init /\ [][Next]_<<x, y>> /\ WF_x(Next)
+Small == x < 2
+Rests == <>[](x = 0)
+Shallow == TLCGet("stats").diameter < 2
+Shown == [double |-> 2 * x]`;
+
+const MAIL = String.raw`CONSTANT P
+VARIABLES seen, bag
+Init == seen = {} /\ bag = <<>>
+Next == \E p \in P \ seen : seen' = seen \cup {p} /\ bag' = bag @@ ([from |-> p, to |-> seen] :> {"a", "b"})
+Few == seen # P`;
+
+afterEach(() => {
+  useLanguage("steps");
+  vi.unstubAllEnvs();
+});
+
+function write(body: string, config: string, name = "M", folder = temporaryFolder()): string {
+  const path = join(folder, name);
+  writeFileSync(`${path}.tla`, `---- MODULE ${name} ----\nEXTENDS Integers, TLC\n${body}\n====\n`);
+  writeFileSync(`${path}.cfg`, config);
+  return path;
+}
+
+async function tlc(...args: string[]): Promise<{ status: number; text: string }> {
+  const parts: string[] = [];
+  const status = await runTlc(args, (part) => parts.push(part));
+  return { status, text: parts.join("") };
+}
+
+const statesIn = (text: string) => text.match(/^(State \d|Back to|\/\\ ).*/gm) ?? [];
+
+describe("claims on the command line", () => {
+  test.each([
+    [["-inv", "x < 1"], "__DebuggerExpr__1", 2],
+    [["-inv", "x < 9", "-inv", "Small"], "Small", 2],
+    [["-inv", "LET S == INSTANCE FiniteSets IN S!Cardinality(1..x) < 3"], "__DebuggerExpr__1", 3],
+    [["-invlevel", "3"], "__DebuggerExpr__1", 3],
+  ])("%j is violated", async (flags, name, length) => {
+    const { status, text } = await tlc(write(RING, "SPECIFICATION Spec"), ...flags);
+    expect([status, text.match(/^State/gm)?.length]).toEqual([12, length]);
+    expect(text).toContain(`Error: Invariant ${name} is violated.`);
+  });
+
+  test.each([
+    [["-invlevel", "4"], 0],
+    [["-inv", "x <"], 150],
+    [["-inv", "z = 1"], 150],
+    [["-inv", "TRUE\n====\nASSUME FALSE"], 150],
+    [["-invlevel", "many"], 1],
+    [["-postCondition", "Shallow"], 1],
+    [["-postCondition", "M!Missing"], 150],
+    [["-postCondition", "M!Shallow"], 10],
+  ])("%j ends with %i", async (flags, expected) => {
+    expect((await tlc(write(RING, "SPECIFICATION Spec"), ...flags)).status).toBe(expected);
+  });
+
+  test("a postcondition can be in a module that the spec does not use", async () => {
+    const folder = temporaryFolder();
+    write('Deep == TLCGet("stats").diameter > 10', "", "Post", folder);
+    const { status, text } = await tlc(write(RING, "SPECIFICATION Spec", "M", folder), "-postCondition", "Post!Deep");
+    expect(status).toBe(10);
+    expect(text).toContain("Error: Postcondition Deep at line 3, col 9 to line 3, col 37 of module Post is false.");
+  });
+});
+
+describe("-loadTrace", () => {
+  test.each([
+    [
+      "sets, model values and functions of records",
+      MAIL,
+      "CONSTANT P = {p, q, r} INIT Init NEXT Next INVARIANT Few",
+      12,
+    ],
+    ["a loop", RING, "SPECIFICATION Spec PROPERTY Rests", 13],
+  ])("follows %s", async (_, body, config, status) => {
+    const path = write(body, config);
+    for (const format of ["json", "tlc"]) {
+      const first = await tlc(path, "-dumpTrace", format, `${path}.trace`);
+      const second = await tlc(path, "-loadTrace", format, `${path}.trace`);
+      expect([second.status, statesIn(second.text)]).toEqual([status, statesIn(first.text)]);
+      expect(second.text).toMatch(/ [34] distinct states found/);
+    }
+  });
+
+  function writeTrace(path: string, values: readonly unknown[]): string {
+    const state = values.map((x, at) => [at + 1, { x }]);
+    writeFileSync(`${path}.json`, JSON.stringify({ counterexample: { state, action: [] }, vars: ["x"] }));
+    return `${path}.json`;
+  }
+
+  test("follows a trace that is not the shortest, and visits a state twice", async () => {
+    const path = write(RING, "SPECIFICATION Spec");
+    const { text } = await tlc(path, "-loadTrace", "json", writeTrace(path, [0, 1, 2, 3, 0, 1]), "-invlevel", "6");
+    expect(text.match(/(?<=x = )\d/g)?.join("")).toBe("012301");
+  });
+
+  test("says how far the spec can follow, and takes a text for a text", async () => {
+    const path = write(RING, "SPECIFICATION Spec");
+    const { status, text } = await tlc(path, "-loadTrace", "json", writeTrace(path, [0, 1, "1 + 1", 3]));
+    expect([status, /Warning: .*/.exec(text)?.[0]]).toEqual([
+      0,
+      "Warning: The spec follows only the first 2 of the 4 states of the trace.",
+    ]);
+  });
+
+  test.each(["", "null", "{}", '{"counterexample":{"state":[[2,{}]],"action":[]}}'])("refuses %j", async (content) => {
+    const path = write(RING, "SPECIFICATION Spec");
+    writeFileSync(`${path}.json`, content);
+    expect((await tlc(path, "-loadTrace", "json", `${path}.json`)).status).toBe(1);
+  });
+});
+
+describe("dumps", () => {
+  test("show the fields of an ALIAS", async () => {
+    const path = write(RING, "SPECIFICATION Spec INVARIANT Small ALIAS Shown");
+    await tlc(path, "-dump", "dot", path, "-dumpTrace", "json", `${path}.json`);
+    expect(readFileSync(`${path}.dot`, "utf8")).toContain('[label="double = 2",tooltip="/\\\\ x = 1\\n');
+    expect(JSON.parse(readFileSync(`${path}.json`, "utf8")).vars).toEqual(["double"]);
+  });
+
+  test.each([
+    ["", 0],
+    ["PROPERTY Rests", 4],
+  ])("with %j, have %i stuttering steps in the folder of states", async (property, count) => {
+    const path = write(RING, `SPECIFICATION Spec ${property}`);
+    await tlc(path, "-lncheck", "final", "-dump", "dot,stuttering", "$" + "{metadir}/g", "-metadir", path);
+    expect(readFileSync(join(path, "g.dot"), "utf8").split("dashed").length - 1).toBe(count);
+  });
+
+  test.each([
+    ["tlcaction", "SPECIFICATION Spec ACTION_CONSTRAINT _actionConstraint"],
+    ["tlcTESpec", "SPECIFICATION _spec"],
+  ])("the module of %s has only the states of the trace", async (format, config) => {
+    const path = write(RING, "SPECIFICATION Spec INVARIANT Small");
+    await tlc(path, "-dumpTrace", format, `${path}T.tla`);
+    writeFileSync(`${path}T.cfg`, config);
+    expect((await tlc(`${path}T`, "-deadlock")).text).toContain(" 2 distinct states found");
+  });
+});
+
+describe("simulations", () => {
+  test("-generate checks only the successors that it takes", async () => {
+    const body = String.raw`VARIABLE x
+ASSUME TLCGet("config").mode = "generate" /\ TLCGet("config").depth = 10 /\ TLCGet("config").traces = 5
+Init == x = 0
+Next == x' \in 1..9
+Loud == x = 0 \/ PrintT("seen")`;
+    const path = write(body, "INIT Init NEXT Next INVARIANT Loud");
+    const { status, text } = await tlc(path, "-generate", "num=5", "-depth", "10");
+    expect([status, text.match(/"seen"/g)?.length]).toEqual([0, 50]);
+    expect(text).toContain("The number of states generated: 51\n");
+  });
+
+  test("the options for statistics and schedules only get a warning", async () => {
+    const { status, text } = await tlc(write(RING, "SPECIFICATION Spec"), "-simulate", "num=1,stats=full,sched=rl");
+    expect([status, text.match(/^Warning/gm)?.length]).toEqual([0, 2]);
+  });
+});
+
+describe("modules that Java finds", () => {
+  function writeApart(): { path: string; library: string } {
+    const library = join(temporaryFolder(), "my modules");
+    mkdirSync(library);
+    write("Yes == TRUE", "", "Far", library);
+    return { path: write("INSTANCE Far\nASSUME Yes", ""), library };
+  }
+
+  test.each([
+    ["JAVA_TOOL_OPTIONS", '-XX:+UseG1GC -DTLA-Library="DIR"'],
+    ["_JAVA_OPTIONS", "'-DTLA-Library=DIR' -unknown"],
+    ["JDK_JAVA_OPTIONS", '-cp "DIR"'],
+    ["CLASSPATH", "DIR"],
+  ])("through %s", async (variable, value) => {
+    const { path, library } = writeApart();
+    vi.stubEnv(variable, value.replace("DIR", library));
+    expect((await tlc(path)).status).toBe(0);
+    expect((await tlc("-enableassertions", "tla2sany.drivers.SANY", path)).status).toBe(0);
+  });
+
+  test("-cp replaces CLASSPATH, and the hint names a flag of tlc", async () => {
+    const { path, library } = writeApart();
+    vi.stubEnv("CLASSPATH", library);
+    const { status, text } = await tlc("-cp", "far.jar", "tlc2.TLC", path);
+    expect(status).toBe(150);
+    expect(text).toMatch(/`-DTLA-Library=DIR`\. Jars are not read/);
+  });
+});
+
+test("the end of each phase is printed before the output of the next", async () => {
+  const body = String.raw`VARIABLE x
+Init == x = 0 \/ x = 0
+Next == PrintT("step") /\ x' = 1 - x
+Spec == Init /\ [][Next]_x /\ WF_x(x' = 1 - x)
+Often == []<>(x = 1)`;
+  const { text } = await tlc(write(body, "SPECIFICATION Spec PROPERTY Often"));
+  expect(text.match(/^(Finished computing[^:]*: \d|"step"|Progress|Checking|Searched)/gm)).toEqual([
+    "Finished computing initial states: 2",
+    '"step"',
+    '"step"',
+    "Progress",
+    "Checking",
+    "Searched",
+  ]);
+});
