@@ -10,6 +10,7 @@ import { endAtAnswer, endAtFailure } from "./ending/end-search.js";
 import { checkByEvents } from "./events/check-by-events.js";
 import { searchByEvents } from "./events/task.js";
 import { FirstSearch } from "./first-search.js";
+import { HANGS, seekHangs } from "./hang-task.js";
 import { hunt } from "./hunt.js";
 import { Ladder } from "./ladder/ladder.js";
 import { climbLadder } from "./ladder/task.js";
@@ -40,6 +41,7 @@ function listTasks(agenda: Agenda, first: Task, attempts: Attempts, runs: Random
     { name: RUNS, task: runs, role: "finding" },
     { name: "calm runs", task: runs.calmRuns, role: "finding" },
     { name: RARITY, task: rarity, role: "finding" },
+    { name: HANGS, task: seekHangs(agenda), role: "finding" },
     { name: EVENTS, task: searchByEvents(agenda), role: "finding" },
     { name: LADDER, task: climbLadder(agenda), role: "finding" },
     { name: RENUMBERING, task: renumber(attempts), role: "proving" },

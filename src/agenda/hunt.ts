@@ -14,6 +14,7 @@ import { pacer } from "../engine/time-slices.js";
 import { languageOf } from "../languages.js";
 import { Agenda } from "./agenda.js";
 import { searchByEvents } from "./events/task.js";
+import { seekHangs } from "./hang-task.js";
 import { climbLadder } from "./ladder/task.js";
 import { RarityTask } from "./rarity/task.js";
 import { RandomRuns } from "./runs/random-runs.js";
@@ -28,6 +29,9 @@ import { TURN } from "./work.js";
 
 /** The work of each other search for a turn of the search by rarity. */
 const WORK_OF_OTHERS = { tla: TURN / 8, steps: TURN / 2 };
+
+/** The same for the search for hangs: beside claims or deadlock, which it must not delay much, and without them. */
+const WORK_OF_HANGS = { beside: (3 * TURN) / 4, alone: 4 * TURN };
 
 /** The limits of the search that tells if anything is left to try. */
 const SMALL = { maxStates: 1_000_000, maxSteps: 2_000_000 };
@@ -76,10 +80,13 @@ function listTasks(agenda: Agenda): readonly Row[] {
   const rarity: Task = {
     run: async (turn) => (await new RarityTask(agenda).run(turn)) ?? searchIfSmall(agenda, turn),
   };
-  const share = WORK_OF_OTHERS[languageOf(agenda.model).name];
+  const { model, options } = agenda;
+  const share = WORK_OF_OTHERS[languageOf(model).name];
+  const isAlone = model.isDeadlockAllowed && simulatedClaims(model, selectClaims(model, options.claims)).length === 0;
   return [
     { name: HUNTING, role: "finding", task: rarity, share: TURN },
     ...[runs, runs.calmRuns, ...bounded].map((task): Row => ({ name: HUNTING, role: "finding", task, share })),
+    { name: HUNTING, role: "finding", task: seekHangs(agenda), share: WORK_OF_HANGS[isAlone ? "alone" : "beside"] },
   ];
 }
 
@@ -90,7 +97,9 @@ function listTasks(agenda: Agenda): readonly Row[] {
 async function searchIfSmall(agenda: Agenda, { signal, facts, found }: Turn): Promise<CheckResult | undefined> {
   const { model, options, clock } = agenda;
   if (signal.aborted || facts.hasFailure || options.isFurtherWorker) return undefined;
-  const claims = simulatedClaims(model, selectClaims(model, options.claims)).map((at) => claimOf(at, model).name);
+  const selected = selectClaims(model, options.claims);
+  const properties = selected.filter((claim) => claimOf(claim, model).kind === "property");
+  const claims = [...simulatedClaims(model, selected), ...properties].map((at) => claimOf(at, model).name);
   const apart = languageOf(model).evaluating?.apart(model) ?? model;
   const beside = { options, clock, isInPause: true };
   const result = await searchBeside(checkClaims, apart, beside, { ...SMALL, claims, isVariant: true });

@@ -22,6 +22,7 @@ type Part =
   | "random-runs"
   | "calm-runs"
   | "rarity"
+  | "hangs"
   | "events"
   | "ladder"
   | "scouts"

@@ -1,4 +1,6 @@
 import type { Formula, Formulas } from "../engine/ltl.js";
+import type { TemporalSemantics } from "../engine/temporal.js";
+import type { FairGroups } from "./fairness.js";
 import { isOfStates } from "./persistence.js";
 
 /*
@@ -27,6 +29,24 @@ export function groupOf(formula: Formula, formulas: Formulas): FormulaGroup | un
   const strong = splitMoment(disjunction(recurring, formulas), formulas);
   if (recurring.length + 1 < disjuncts.length || strong?.state !== formulas.false) return undefined;
   return { strength: "strong", enabled: formulas.not(stable), taken: strong.steps };
+}
+
+/** Returns the groups of a spec, also if formulas state its fairness. */
+export function fairGroupsOf<S>({ assumed, fairness }: TemporalSemantics<S>): FairGroups {
+  if (assumed === undefined) return fairness;
+  const { formulas, assumptions } = assumed;
+  const conjuncts = assumptions.conjuncts.flatMap(({ formula }) => operandsOf("and", formula, formulas));
+  const groups = conjuncts.flatMap((each) => groupOf(each, formulas) ?? []);
+  const groupsOf = (actor: number): number[] =>
+    groups.flatMap(({ taken }, group) => (taken.some((atom) => assumptions.truthOfActor(atom, actor)) ? group : []));
+  return { groups, groupsOf };
+}
+
+/** Lists the atoms of the literals about states, with repeats. */
+export function stateAtomsIn(formula: Formula, formulas: Formulas): number[] {
+  const node = formulas.node(formula);
+  if (node.kind === "literal") return node.about === "state" ? [node.atom] : [];
+  return "left" in node ? [...stateAtomsIn(node.left, formulas), ...stateAtomsIn(node.right, formulas)] : [];
 }
 
 /** A conjunction, sorted by the forms of its conjuncts. */

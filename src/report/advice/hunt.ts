@@ -10,7 +10,7 @@ export function formatEmptyHuntLines(result: CheckResult, style: Style): string[
   const end = cut ? `was ${isRequested(cut) ? interrupted : formatCutReason(cut)}` : "has nothing left to try";
   return [
     `${style.caution(style.strong("Incomplete"))}: the hunt found no violation, and ${end}.`,
-    "That means nothing: a hunt skips states, and checks no liveness.",
+    "That means nothing: a hunt skips states and loops.",
     formatHuntLine(result),
   ];
 }

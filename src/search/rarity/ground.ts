@@ -11,7 +11,7 @@ export interface Stop {
 }
 
 /** So many iterations of loops cost about as much as a successor. */
-const ITERATIONS_PER_WORK = 1024;
+export const ITERATIONS_PER_WORK = 1024;
 
 /** Expands packed states in any order, and reads their variables. All stay valid until `clear`. */
 export class Ground {
@@ -104,6 +104,11 @@ export function hashOfState(words: Uint32Array, salt: number): number {
   let hash = salt;
   for (let at = 0; at < words.length; at++) hash = combine(hash, words[at] as number);
   return hash;
+}
+
+/** Returns 52 bits. */
+export function keyOfState(words: Uint32Array): number {
+  return hashOfState(words, 1) * 2 ** 20 + (hashOfState(words, 2) >>> 12);
 }
 
 export function drawAt(seed: number, position: number): Draw {

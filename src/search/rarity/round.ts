@@ -115,8 +115,19 @@ export class Round {
     return drawAt(this.#seed, state + 1);
   }
 
+  /** The packed states from an initial one to the one that is expanded next. */
+  get path(): Uint32Array[] {
+    return this.#runTo(this.#next).flatMap(({ words }) => (words ? [words] : []));
+  }
+
   #find(last: number, successor?: Uint32Array): RoundEnd {
-    const run: Stop[] = successor ? [{ words: successor.slice(), draw: this.#drawOf(this.#count) }] : [];
+    const end = successor ? [{ words: successor.slice(), draw: this.#drawOf(this.#count) }] : [];
+    this.run = [...this.#runTo(last), ...end];
+    return "found";
+  }
+
+  #runTo(last: number): Stop[] {
+    const run: Stop[] = [];
     for (let state = last; state !== ROOT; state = this.#rows[state * this.#rowWidth + ROW.parent] as number) {
       const start = state * this.#rowWidth + ROW.state;
       run.push({
@@ -124,8 +135,7 @@ export class Round {
         draw: this.#drawOf(state),
       });
     }
-    this.run = [{ words: undefined, draw: this.#drawOf(ROOT) }, ...run.reverse()];
-    return "found";
+    return [{ words: undefined, draw: this.#drawOf(ROOT) }, ...run.reverse()];
   }
 
   #isNew(words: Uint32Array): boolean {

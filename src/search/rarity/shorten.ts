@@ -5,7 +5,7 @@ import { PLAIN_DRAW } from "../../engine/draws.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
 import { Random } from "../walk/random-walk.js";
 import { STORED_BRANCHES } from "../walk/walk-code.js";
-import { type Ground, hashOfState, type Stop } from "./ground.js";
+import { type Ground, keyOfState, type Stop } from "./ground.js";
 import { addTokens, likenessOf } from "./tokens.js";
 
 /*
@@ -41,6 +41,11 @@ interface Step {
   tokens?: Int32Array;
 }
 
+/** The last step of a run that has reached the goal of a `Shortener`. */
+function goalIn(node: Node): Step {
+  return { from: node, to: node, failure: "goal", transition: -1, origins: [] };
+}
+
 /** The states that the trials have met. Each is expanded once. */
 class Graph {
   readonly #nodes = new Map<number, Node>();
@@ -49,7 +54,7 @@ class Graph {
   constructor(readonly ground: Ground) {}
 
   nodeOf({ words, draw }: Stop): Node {
-    const key = words ? hashOfState(words, 1) * 2 ** 20 + (hashOfState(words, 2) >>> 12) : Number.NaN;
+    const key = words ? keyOfState(words) : Number.NaN;
     return cached(this.#nodes, key, () => ({ words: words?.slice(), draw, failure: "unchecked", isInside: false }));
   }
 
@@ -123,7 +128,11 @@ export class Shortener {
   #steps: readonly Step[] = [];
   #workAtGain = 0;
 
-  constructor(ground: Ground) {
+  /** @param isGoal says which whole runs fail, in place of the violations of the ground */
+  constructor(
+    ground: Ground,
+    private readonly isGoal?: (run: readonly Stop[]) => boolean,
+  ) {
     this.#graph = new Graph(ground);
   }
 
@@ -161,6 +170,7 @@ export class Shortener {
     if (nodes[1] !== undefined) graph.valuesOf(nodes[1]);
     for (const [at, node] of nodes.entries()) {
       const [next, isLast] = [nodes[at + 1] ?? node, at + 2 >= nodes.length];
+      if (this.isGoal && at + 1 === nodes.length) break;
       const toNext = graph.stepsFrom(node).filter(({ to }) => to === next);
       const step = (isLast ? toNext.find(({ failure }) => failure) : undefined) ?? toNext[0];
       // There is no step for a branch that changes nothing.
@@ -169,6 +179,7 @@ export class Shortener {
       if (step?.failure) break;
       yield undefined;
     }
+    if (this.isGoal) steps.push(goalIn(present(nodes.at(-1))));
     if (steps.at(-1)?.failure) this.#steps = steps;
   }
 
@@ -188,7 +199,7 @@ export class Shortener {
       const others = this.#graph.stepsFrom(present(edited[from]).from);
       const isMove = this.#random.chance(1 / 2);
       if (isMove) edited.splice(to, 0, ...edited.splice(from, 1 + below(3)));
-      else edited.splice(from, below(2), present(others[below(others.length)]));
+      else if (others.length > 0) edited.splice(from, below(2), present(others[below(others.length)]));
       const kept = isMove ? Math.min(from, to) : from;
       this.#attempt(kept, edited.slice(kept), this.#anyLikeness(), before);
       yield undefined;
@@ -210,8 +221,7 @@ export class Shortener {
       const node = present(taken.at(-1)).to;
       let step = graph.stepsFrom(node).find(({ failure }) => failure === goal);
       if (step !== undefined) {
-        if (taken.length + 1 < this.#steps.length) this.#workAtGain = graph.ground.work;
-        this.#steps = [...taken, step];
+        this.#adopt([...taken, step]);
         return;
       }
       for (let at = 0; step === undefined && at < waiting.length; at++) {
@@ -222,8 +232,16 @@ export class Shortener {
         step = graph.match(wanted[next] as Step, node, least);
         if (step === undefined && waiting.push(wanted[next] as Step) > MAX_WAITING) waiting.shift();
       }
-      if (step === undefined || step.failure) return;
+      if (step === undefined || step.failure) {
+        if (this.isGoal?.(taken.map(({ to }) => to))) this.#adopt([...taken, goalIn(node)]);
+        return;
+      }
       taken.push(step);
     }
+  }
+
+  #adopt(steps: readonly Step[]): void {
+    if (steps.length < this.#steps.length) this.#workAtGain = this.#graph.ground.work;
+    this.#steps = steps;
   }
 }

@@ -138,6 +138,40 @@ export function changing(random: Random, policy: Policy<Branches>): Policy<Branc
   };
 }
 
+/** How an actor behaves in one walk. The one that is due first takes the next step. */
+interface Habit {
+  due: number;
+  readonly pause: number;
+  readonly choice: number;
+}
+
+/**
+ * Lets each actor repeat its choices at a fixed rate, because a random walk among many processes hardly ever returns to
+ * a state. The result chooses among the preferred steps if there are any.
+ */
+export function habitual<Step>(random: Random, actorOf: (step: Step) => number) {
+  const longestPause = 4 ** random.below(3);
+  const habits = new Map<number, Habit>();
+  const habitOf = (step: Step): Habit =>
+    cached(habits, actorOf(step), () => ({
+      due: -random.below(64),
+      pause: random.below(longestPause),
+      choice: random.below(2 ** 20),
+    }));
+  let time = -1;
+  return (steps: readonly Step[], isPreferred: (step: Step) => boolean): Step | undefined => {
+    time += 1;
+    const sorted = steps.toSorted((one, other) => habitOf(one).due - habitOf(other).due);
+    const preferred = sorted.find(isPreferred);
+    const earliest = preferred ?? sorted[0];
+    if (earliest === undefined) return undefined;
+    const habit = habitOf(earliest);
+    habit.due = time + habit.pause;
+    const own = sorted.filter((step) => actorOf(step) === actorOf(earliest) && (!preferred || isPreferred(step)));
+    return own[habit.choice % own.length];
+  };
+}
+
 /** No policy is best for every bug, so half of the keys give a uniform walk. */
 export function mixed(random: Random, key: number): Policy<Branches> {
   return key < 0 ? uniform(random) : weighted(random, key);

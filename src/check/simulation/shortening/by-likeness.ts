@@ -1,5 +1,6 @@
 import { OutOfWork, withinUnits } from "../../../base/meter.js";
 import type { CompiledModel } from "../../../engine/abi/abi.js";
+import type { Atom } from "../../../engine/abi/parts.js";
 import { asUnsupported } from "../../../engine/abi/unsupported.js";
 import type { Draw } from "../../../engine/draws.js";
 import type { Engine } from "../../../engine/engine.js";
@@ -22,8 +23,20 @@ export const STEP_LIMITS = { iterations: 1 << 26, units: 1 << 23 };
 /** The seconds of grace after which the trials end. */
 const GRACE_SECONDS = 3;
 
-/** Returns undefined if the compiled engine does not support the model. `isInterned`: see `LoweringLimits`. */
-export function groundOf(model: Outline, claims: readonly number[], isInterned = false): Ground | undefined {
+/** The iterations in a step whose branches the interpreter will list too. */
+const LISTED_ITERATIONS = 1 << 22;
+
+/**
+ * Returns undefined if the compiled engine does not support the model. `isInterned`: see `LoweringLimits`.
+ *
+ * @param atoms for the search for hangs: see `EmitTarget.atoms`
+ */
+export function groundOf(
+  model: Outline,
+  claims: readonly number[],
+  isInterned = false,
+  atoms?: readonly Atom[],
+): Ground | undefined {
   const language = languageOf(model);
   const limits = { isInterned, maxNodes: Infinity, isOver: () => false };
   let code: CompiledModel | undefined;
@@ -32,8 +45,10 @@ export function groundOf(model: Outline, claims: readonly number[], isInterned =
     code =
       (isInterned ? withinUnits(STEP_LIMITS.units, lower) : undefined) ??
       language.compile(model, claims, { effects: "thrown" });
-    // Interned code lists each branch of a wide choice.
-    return walkCode(code, !isInterned, true, STEP_LIMITS.iterations);
+    // Interned code lists each branch of a wide choice, and fairness needs them all.
+    if (atoms === undefined) return walkCode(code, !isInterned, true, STEP_LIMITS.iterations);
+    const { write } = code;
+    return walkCode({ ...code, write: (target) => write({ ...target, atoms }) }, false, true, LISTED_ITERATIONS);
   });
   return walker && code?.storage && new Ground(walker, code.storage(), code.stepInvariants > 0);
 }

@@ -1,9 +1,8 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { unlessThrown } from "../../../base/unless-thrown.js";
 import { type Property, type TemporalSemantics, TooManyCases } from "../../../engine/temporal.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
-import { first, uniform } from "../../../search/walk/policies.js";
+import { first, habitual, uniform } from "../../../search/walk/policies.js";
 import { Random } from "../../../search/walk/random-walk.js";
 import { walkFrom } from "../../../search/walk/take-steps.js";
 import type { State } from "../../../typed/interpreter/semantics/frame.js";
@@ -76,11 +75,10 @@ export class FairWalks {
 
   #circle(start: State, length: number, schedule: Scheduler, graph: PartialGraph): void {
     const visits = new Map<State, number>();
-    let time = 0;
     const scheduled = (state: State): State[] => {
       spend("interpretedBranch");
       visits.set(state, (visits.get(state) ?? 0) + 1);
-      return schedule(state, graph.expand(state), time++);
+      return schedule(state, graph.expand(state));
     };
     for (const state of walkFrom(start, scheduled, first, length)) if (visits.get(state) === MAX_VISITS) return;
   }
@@ -92,25 +90,11 @@ export class FairWalks {
     const truthIn = (state: State) => kept !== undefined && property.truth(kept, state, undefined);
     const takesUnfairSteps = random.below(2) === 0;
     const isTaken = ({ actor }: Step) => takesUnfairSteps || this.#semantics.fairness.groupsOf(actor).length > 0;
-    const longestPause = 4 ** random.below(3);
-    const habits = new Map<number, Habit>();
-    const habitOf = ({ actor }: Step): Habit =>
-      cached(habits, actor, () => ({
-        due: -random.below(64),
-        pause: random.below(longestPause),
-        choice: random.below(2 ** 20),
-      }));
-    return (state, steps, time) => {
+    const choose = habitual(random, ({ actor }: Step) => actor);
+    return (state, steps) => {
       const truth = truthIn(state);
-      const possible = steps.filter(isTaken).sort((one, other) => habitOf(one).due - habitOf(other).due);
-      const keeping = possible.filter(({ next }) => truthIn(next) === truth);
-      const candidates = keeping.length > 0 ? keeping : possible;
-      const [earliest] = candidates;
-      if (earliest === undefined) return [];
-      const habit = habitOf(earliest);
-      habit.due = time + habit.pause;
-      const own = candidates.filter(({ actor }) => actor === earliest.actor);
-      return [present(own[habit.choice % own.length]).next];
+      const step = choose(steps.filter(isTaken), ({ next }) => truthIn(next) === truth);
+      return step ? [step.next] : [];
     };
   }
 
@@ -120,11 +104,4 @@ export class FairWalks {
 }
 
 /** Returns the next state, if there is one. */
-type Scheduler = (state: State, steps: readonly Step[], time: number) => State[];
-
-/** How an actor behaves in one walk. The one that is due first takes the next step. */
-interface Habit {
-  due: number;
-  readonly pause: number;
-  readonly choice: number;
-}
+type Scheduler = (state: State, steps: readonly Step[]) => State[];

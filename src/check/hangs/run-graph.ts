@@ -1,0 +1,224 @@
+import { cached } from "../../base/cached.js";
+import { present } from "../../base/present.js";
+import { FAULT, TRUE } from "../../engine/abi/abi.js";
+import { Unsupported } from "../../engine/abi/unsupported.js";
+import { combine } from "../../engine/abi/value-tree.js";
+import type { BranchOrigin } from "../../engine/branch-origin.js";
+import { PLAIN_DRAW } from "../../engine/draws.js";
+import type { RealLoop } from "../../engine/language/loops.js";
+import type { Atom } from "../../engine/temporal.js";
+import type { FairGroups } from "../../liveness/fairness.js";
+import { fairGroupsOf } from "../../liveness/formula-groups.js";
+import { type Ground, ITERATIONS_PER_WORK, keyOfState } from "../../search/rarity/ground.js";
+import { STORED_BRANCHES } from "../../search/walk/walk-code.js";
+import { EVALUATION, type HangJudge } from "./judge.js";
+import { type AtomTruth, violatedOn } from "./truth-on-loop.js";
+
+/*
+ * The packed states that some runs have met, with their steps. It filters loops for the judge, and guesses their
+ * fairness from the origins of steps. For example, if the interpreter has put a step of `Send(1)` into `WF(Send(1))`,
+ * each later one counts for that group too. A wrong guess can lose a hang or some time, but not make a false one.
+ */
+
+/** A state with more branches is left alone, like one with an error. */
+const MAX_BRANCHES = 8 * STORED_BRANCHES;
+
+export interface RunState<S> {
+  readonly words: Uint32Array;
+  readonly key: number;
+  /** False outside a constraint, and once its steps have turned out to be unknown. */
+  isInside: boolean;
+  steps?: readonly RunStep<S>[];
+  state?: S;
+  /** By the index of a compiled atom. */
+  truths?: number[];
+}
+
+/** It changes the state. */
+export interface RunStep<S> extends BranchOrigin {
+  readonly next: RunState<S>;
+  readonly branch: number;
+}
+
+/** The groups that all known steps of one origin belong to, and those that some do. */
+interface Guess {
+  readonly always: readonly number[];
+  readonly sometimes: readonly number[];
+}
+
+export class RunGraph<S> {
+  /** In the unit of `Ground.work`. It is apart from that, which limits a round of the search by rarity. */
+  work = 0;
+  readonly #fairness: FairGroups;
+  readonly #indices: ReadonlyMap<Atom, number>;
+  readonly #nodes = new Map<number, RunState<S>>();
+  readonly #nodesOfStates = new WeakMap<object, RunState<S>>();
+  readonly #guesses = new Map<number, Guess>();
+  /** What the judge has said about the fairness of loops, by a hash of their states. */
+  readonly #verdicts = new Map<number, boolean>();
+
+  /** @param atoms those that the code of the ground may have */
+  constructor(
+    readonly ground: Ground,
+    readonly judge: HangJudge<S>,
+    atoms: readonly Atom[],
+  ) {
+    this.#indices = new Map(atoms.map((atom, index) => [atom, index]));
+    this.#fairness = fairGroupsOf(judge.semantics);
+  }
+
+  get size(): number {
+    return this.#nodes.size + this.#guesses.size + this.#verdicts.size;
+  }
+
+  /** Has to follow `Ground.clear`. */
+  clear(): void {
+    for (const map of [this.#nodes, this.#verdicts]) map.clear();
+    if (this.#guesses.size > MAX_BRANCHES) this.#guesses.clear();
+  }
+
+  nodeOf(words: Uint32Array): RunState<S> {
+    const key = keyOfState(words);
+    return cached(this.#nodes, key, () => ({ words, key, isInside: true }));
+  }
+
+  stateOf(node: RunState<S>): S {
+    if (node.state !== undefined) return node.state;
+    node.state = this.judge.engine.stateOf(this.ground.valuesOf(node.words));
+    this.#nodesOfStates.set(node.state as object, node);
+    this.judge.work += EVALUATION;
+    return node.state;
+  }
+
+  /** Follows real states in packed ones, as far as that works. */
+  follow(states: readonly S[]): readonly RunState<S>[] {
+    const path: RunState<S>[] = [];
+    for (const state of states) {
+      const last = path.at(-1);
+      const choices = () => (last ? this.stepsOf(last).map(({ next }) => next) : this.listInitial(() => 0));
+      const known = this.#nodesOfStates.get(state as object);
+      const node = known ?? choices().find((each) => this.judge.equals(this.stateOf(each), state));
+      if (node === undefined) break;
+      path.push(node);
+    }
+    return path;
+  }
+
+  /** Returns the initial states inside the constraints. Of many, `below` chooses a block. */
+  listInitial(below: (bound: number) => number): readonly RunState<S>[] {
+    const count = this.#expand(undefined);
+    const first = STORED_BRANCHES * below(Math.ceil(count / STORED_BRANCHES) || 1);
+    const block = Array.from({ length: Math.min(STORED_BRANCHES, count - first) }, (_, at) => this.#endOf(first + at));
+    return block.filter(({ isInside }) => isInside);
+  }
+
+  /** It has none if one of its branches fails, or if it has too many. */
+  stepsOf(node: RunState<S>): readonly RunStep<S>[] {
+    if (node.steps !== undefined) return node.steps;
+    const { walker } = this.ground;
+    const count = this.#expand(node.words);
+    if (walker.violations.length > 0 && !this.judge.hasFault(this.stateOf(node)))
+      throw new Unsupported("a step that only the interpreter can take", undefined);
+    if (count > MAX_BRANCHES || walker.violations.length > 0 || this.#isSampled) node.isInside = false;
+    const steps: RunStep<S>[] = [];
+    for (let branch = 0; branch < count && node.isInside; branch++) {
+      if (walker.isStuttering(branch)) continue;
+      const { transition, actor, alternative, transfer } = walker.originOf(branch);
+      steps.push({ transition, actor, alternative, transfer, branch, next: this.#endOf(branch) });
+    }
+    node.steps = steps;
+    return steps;
+  }
+
+  guessOf(from: RunState<S>, step: RunStep<S>): Guess {
+    const origin = originOf(step);
+    if (!this.#guesses.has(origin)) this.learn(from);
+    return present(this.#guesses.get(origin));
+  }
+
+  /** Asks the interpreter for the groups of all steps of a state. */
+  learn(node: RunState<S>): void {
+    const actors = new Map(this.judge.stepsOf(this.stateOf(node)).map(({ branch, actor }) => [branch, actor]));
+    for (const step of this.stepsOf(node)) {
+      const groups = this.#fairness.groupsOf(actors.get(step.branch) ?? 0);
+      const { always = groups, sometimes = [] } = this.#guesses.get(originOf(step)) ?? {};
+      this.#guesses.set(originOf(step), {
+        always: always.filter((group) => groups.includes(group)),
+        sometimes: [...new Set([...sometimes, ...groups])],
+      });
+    }
+  }
+
+  /** Evaluates by compiled code where that has the atom. */
+  truthsOf(claim: number): AtomTruth<RunState<S>> {
+    const { atoms } = this.judge.propertyOf(claim);
+    const interpreted = this.judge.truthsOf(claim);
+    return (atom, node, next) => {
+      const index = this.#indices.get(present(atoms[atom])) ?? -1;
+      this.work += 1 / 16;
+      node.truths ??= [];
+
+      const truth = node.truths[index] ?? FAULT;
+      return truth < FAULT ? truth === TRUE : interpreted(atom, this.stateOf(node), next && this.stateOf(next));
+    };
+  }
+
+  /** True if the loop seems to violate one of the properties, and the judge finds its fairness right. */
+  seemsHang(loop: RealLoop<RunState<S>>, claims: readonly number[]): boolean {
+    if (!this.#seemsFair(loop)) return false;
+    const claim = claims.find((each) => violatedOn(loop, this.judge.propertyOf(each), this.truthsOf(each)));
+    if (claim === undefined) return false;
+    const cycle = loop.states.slice(loop.start);
+    const hash = cycle.reduce((sum, { key }) => (sum + key) % 2 ** 52, 0);
+    const ask = () => this.judge.mayBeFair(claim, { states: cycle.map((node) => this.stateOf(node)), start: 0 });
+    return cached(this.#verdicts, hash, ask);
+  }
+
+  /** A group counts as enabled only if that is certain, and as taken if it may be. */
+  #seemsFair({ states, start }: RealLoop<RunState<S>>): boolean {
+    const cycle = states.slice(start, Math.max(start + 1, states.length - 1));
+    const taken = new Set<number>();
+    const enabled = new Map<number, Set<RunState<S>>>();
+    for (const [at, node] of cycle.entries()) {
+      const steps = this.stepsOf(node);
+      if (!node.isInside) return false;
+      this.work += steps.length / 8;
+      for (const step of steps) {
+        const { always, sometimes } = this.guessOf(node, step);
+        if (always.length > 0 && start === states.length - 1) return false;
+        for (const group of always) cached(enabled, group, () => new Set()).add(node);
+        if (step.next === states[start + at + 1]) for (const group of sometimes) taken.add(group);
+      }
+    }
+    const { size } = new Set(cycle);
+    const isWeak = (group: number): boolean => this.#fairness.groups[group]?.strength === "weak";
+    return [...enabled].every(([group, where]) => taken.has(group) || (isWeak(group) && where.size < size));
+  }
+
+  /** Hosted code draws from a wide set, which the judge could not list. */
+  get #isSampled(): boolean {
+    const { draws } = this.ground.walker;
+    return draws.hasAlternatives || draws.cuts > 0;
+  }
+
+  #expand(words: Uint32Array | undefined): number {
+    const { walker } = this.ground;
+    walker.violations = [];
+    walker.draws.set(PLAIN_DRAW);
+    const count = walker.expandAt(words);
+    this.work += 1 + count + walker.takeIterations() / ITERATIONS_PER_WORK;
+    return this.#isSampled ? 0 : count;
+  }
+
+  #endOf(branch: number): RunState<S> {
+    const { walker } = this.ground;
+    const { size } = this.#nodes;
+    const node = this.nodeOf(walker.wordsOf(branch));
+    if (this.#nodes.size > size) node.isInside = walker.check(branch);
+    return node;
+  }
+}
+
+function originOf({ transition, actor, alternative }: BranchOrigin): number {
+  return combine(combine(transition, actor), alternative);
+}
