@@ -90,7 +90,7 @@ describe("check --hunt", () => {
   it("ends by itself on a small spec, without a verdict or a count, also in a saved run", () => {
     const { status, stdout } = hunt("small.steps --workers 2 --out small.run");
     const verdict = `Incomplete: the hunt found no violation, and has nothing left to try.
-That means nothing: a hunt skips states, and checks no liveness.
+That means nothing: a hunt skips states and loops.
 `;
     expect(stdout.replace(/took .*,/, "took TIME,")).toBe(`S
 
