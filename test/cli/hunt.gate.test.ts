@@ -43,7 +43,7 @@ Even == x % 2 = 0
 
 const files = {
   ...clock("x' = x + 1", "VIEW Parity"),
-  "small.steps": "spec S  var x: 0..2 = 0  action Up { x := (x + 1) mod 3 }  property Never: eventually x == 3",
+  "small.steps": "spec S  var x: 0..2 = 0  action Up { x := (x + 1) mod 3 }  property Never: eventually x != 3",
   "wide.steps": `spec S  var x: 0..999 = 0  var y: 0..999 = 0  var z: 0..999 = 0  var n: 0..9 = 0
     action Put(v in 0..999) { when n < 9  z := y  y := x  x := v  n := n + 1 }
     invariant Short: n < 5 or x mod 7 == 0 or y mod 7 != 3 or z mod 7 != 5  done when n == 9`,
@@ -135,7 +135,7 @@ Next: Check the model without \`--hunt\`. Only that gives a verdict.
   it.each(["--bounded", "--checkpoint a", "--resume a", "--max-states 9", "--continue", "--run a", "--store a"])(
     "refuses %s",
     (option) => {
-      const { status, stderr } = hunt(`small.steps ${option}`);
+      const { status, stderr } = everystep(`check --hunt small.steps ${option}`.split(" "), { cwd });
       expect(stderr).toContain(`E0768: a hunt does not support \`${option.split(" ")[0]}\``);
       expect(status).toBe(2);
     },

@@ -1,12 +1,10 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
-import { FAULT, TRUE } from "../../engine/abi/abi.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
 import { combine } from "../../engine/abi/value-tree.js";
 import type { BranchOrigin } from "../../engine/branch-origin.js";
 import { PLAIN_DRAW } from "../../engine/draws.js";
 import type { RealLoop } from "../../engine/language/loops.js";
-import type { Atom } from "../../engine/temporal.js";
 import type { FairGroups } from "../../liveness/fairness.js";
 import { fairGroupsOf } from "../../liveness/formula-groups.js";
 import { type Ground, ITERATIONS_PER_WORK, keyOfState } from "../../search/rarity/ground.js";
@@ -30,8 +28,6 @@ export interface RunState<S> {
   isInside: boolean;
   steps?: readonly RunStep<S>[];
   state?: S;
-  /** By the index of a compiled atom. */
-  truths?: number[];
 }
 
 /** It changes the state. */
@@ -50,20 +46,16 @@ export class RunGraph<S> {
   /** In the unit of `Ground.work`. It is apart from that, which limits a round of the search by rarity. */
   work = 0;
   readonly #fairness: FairGroups;
-  readonly #indices: ReadonlyMap<Atom, number>;
   readonly #nodes = new Map<number, RunState<S>>();
   readonly #nodesOfStates = new WeakMap<object, RunState<S>>();
   readonly #guesses = new Map<number, Guess>();
   /** What the judge has said about the fairness of loops, by a hash of their states. */
   readonly #verdicts = new Map<number, boolean>();
 
-  /** @param atoms those that the code of the ground may have */
   constructor(
     readonly ground: Ground,
     readonly judge: HangJudge<S>,
-    atoms: readonly Atom[],
   ) {
-    this.#indices = new Map(atoms.map((atom, index) => [atom, index]));
     this.#fairness = fairGroupsOf(judge.semantics);
   }
 
@@ -149,17 +141,11 @@ export class RunGraph<S> {
     }
   }
 
-  /** Evaluates by compiled code where that has the atom. */
   truthsOf(claim: number): AtomTruth<RunState<S>> {
-    const { atoms } = this.judge.propertyOf(claim);
-    const interpreted = this.judge.truthsOf(claim);
+    const truthOf = this.judge.truthsOf(claim);
     return (atom, node, next) => {
-      const index = this.#indices.get(present(atoms[atom])) ?? -1;
       this.work += 1 / 16;
-      node.truths ??= [];
-
-      const truth = node.truths[index] ?? FAULT;
-      return truth < FAULT ? truth === TRUE : interpreted(atom, this.stateOf(node), next && this.stateOf(next));
+      return truthOf(atom, this.stateOf(node), next && this.stateOf(next));
     };
   }
 

@@ -44,14 +44,6 @@ export function emitStatePredicates(
   };
 }
 
-/** See `EmitTarget.atoms`. */
-export function exportAtoms(atoms: readonly ExprAtom[], context: ModuleContext): void {
-  for (const [index, atom] of atoms.entries()) {
-    const evaluation = { context, frame: context.allocate(context.frames.bytes), counting: undefined };
-    context.module.export(`atom${index}`, writeStateTruth(atom, evaluation));
-  }
-}
-
 /** `truth(state)`: see engine/abi/abi.ts. */
 export function writeStateTruth(atom: ExprAtom, evaluation: PredicateContext): DefinedFunction {
   const { context } = evaluation;

@@ -1,6 +1,5 @@
 import { OutOfWork, withinUnits } from "../../../base/meter.js";
 import type { CompiledModel } from "../../../engine/abi/abi.js";
-import type { Atom } from "../../../engine/abi/parts.js";
 import { asUnsupported } from "../../../engine/abi/unsupported.js";
 import type { Draw } from "../../../engine/draws.js";
 import type { Engine } from "../../../engine/engine.js";
@@ -29,13 +28,13 @@ const LISTED_ITERATIONS = 1 << 22;
 /**
  * Returns undefined if the compiled engine does not support the model. `isInterned`: see `LoweringLimits`.
  *
- * @param atoms for the search for hangs: see `EmitTarget.atoms`
+ * @param branches `all` if the interpreter will list them too, as it does for fairness
  */
 export function groundOf(
   model: Outline,
   claims: readonly number[],
   isInterned = false,
-  atoms?: readonly Atom[],
+  branches: "drawn" | "all" = "drawn",
 ): Ground | undefined {
   const language = languageOf(model);
   const limits = { isInterned, maxNodes: Infinity, isOver: () => false };
@@ -45,10 +44,9 @@ export function groundOf(
     code =
       (isInterned ? withinUnits(STEP_LIMITS.units, lower) : undefined) ??
       language.compile(model, claims, { effects: "thrown" });
-    // Interned code lists each branch of a wide choice, and fairness needs them all.
-    if (atoms === undefined) return walkCode(code, !isInterned, true, STEP_LIMITS.iterations);
-    const { write } = code;
-    return walkCode({ ...code, write: (target) => write({ ...target, atoms }) }, false, true, LISTED_ITERATIONS);
+    if (branches === "all") return walkCode(code, false, true, LISTED_ITERATIONS);
+    // Interned code lists each branch of a wide choice.
+    return walkCode(code, !isInterned, true, STEP_LIMITS.iterations);
   });
   return walker && code?.storage && new Ground(walker, code.storage(), code.stepInvariants > 0);
 }
