@@ -18,6 +18,38 @@ export interface WideStep {
   readonly isComplete: boolean;
 }
 
+export interface ActionCount {
+  /** The steps that a search or some walks have checked. */
+  readonly steps: number;
+  /** Those that have led to a state inside the constraints. In a search, that state also has to be new. */
+  readonly states: number;
+}
+
+/** An `ActionCount` for each transition. */
+export class ActionCounts {
+  /** Two for each transition. */
+  readonly cells: Float64Array;
+
+  constructor(transitions: number) {
+    this.cells = new Float64Array(2 * transitions);
+  }
+
+  of(transition: number): ActionCount {
+    return { steps: this.cells[2 * transition] ?? 0, states: this.cells[2 * transition + 1] ?? 0 };
+  }
+
+  add(transition: number, steps: number, states: number): void {
+    const { cells } = this;
+    cells[2 * transition] = (cells[2 * transition] as number) + steps;
+    cells[2 * transition + 1] = (cells[2 * transition + 1] as number) + states;
+  }
+
+  /** Adds the `cells` of other counts. */
+  addAll(cells: Float64Array): void {
+    for (let at = 0; at < cells.length; at += 2) this.add(at / 2, cells[at] as number, cells[at + 1] as number);
+  }
+}
+
 /** Counters of a search. Wherever a search ends, they do not depend on the engine. */
 export class SearchCounters {
   /** Distinct states that satisfy all constraints, and those that do not (`outside`). */
@@ -46,6 +78,8 @@ export class SearchCounters {
   standstill: Standstill = "unwatched";
   /** See branch-counter.ts. */
   wideStep: WideStep | undefined;
+  /** Defined on request: see `BreadthOptions`. */
+  actions: ActionCounts | undefined;
   #onFirstLevel: (() => void) | undefined;
   #hasPassedInitialStates = false;
 

@@ -1,5 +1,5 @@
 import { BranchCounter } from "../engine/branch-counter.js";
-import { EXIT_REQUESTED, SearchCounters } from "../engine/search-counters.js";
+import { ActionCounts, EXIT_REQUESTED, SearchCounters } from "../engine/search-counters.js";
 import type { Fault, StepVisitor, TransitionSystem } from "../engine/transition-system.js";
 import { type PathState, pathTo } from "./path.js";
 import { Verdicts } from "./verdicts.js";
@@ -35,6 +35,8 @@ export interface BreadthOptions {
   readonly maxDepth?: number | undefined;
   /** Evaluates decided claims to the end of the level, so that errors do not depend on the order in a level. */
   readonly isDecidedByLevel?: boolean | undefined;
+  /** True to keep `SearchCounters.actions`. A packed search can do so only for TLA+, and not after a resume. */
+  readonly countsActions?: boolean | undefined;
   /** Called regularly, also while a state is expanded. True ends the search. */
   readonly stop?: (() => boolean) | undefined;
   /** Called with a `Progress.activity` before work that finds no states, and without one after the initial states. */
@@ -68,6 +70,7 @@ export class BreadthFirst<S> {
     this.verdicts = new Verdicts(system, options.isDecidedByLevel);
     this.taken = new Float64Array(system.transitions.length);
     this.changed = new Float64Array(system.transitions.length);
+    if (options.countsActions) this.counters.actions = new ActionCounts(system.transitions.length);
     this.#expansion = new Expansion(this);
   }
 
@@ -223,7 +226,9 @@ class Expansion<S> implements StepVisitor<S> {
     search.counters.steps += 1;
     this.counter.add(transition);
     search.taken[transition] = (search.taken[transition] ?? 0) + 1;
+    const { states } = search.counters;
     const to = search.addStep(this.#state as S, successor ?? next, next, this.#from, this.branches++);
+    search.counters.actions?.add(transition, 1, search.counters.states - states);
     const isOther =
       successor === undefined ? to !== this.#from : !search.system.equals(successor, search.store.state(this.#from));
     const isChange = isOther || search.system.haveOtherValues?.(successor ?? next, this.#state as S);

@@ -1,6 +1,7 @@
 import type { Outline } from "../../engine/outline.js";
 import type { Remark } from "../../engine/remark.js";
 import type { Bounded, CheckResult } from "../../engine/result.js";
+import type { ActionCounts } from "../../engine/search-counters.js";
 import type { Signal } from "../../engine/time-slices.js";
 import type { Checkpoint, CheckpointWriter } from "../../search/packed/checkpoint.js";
 import type { Threads } from "../../search/runtime/team.js";
@@ -63,6 +64,8 @@ export interface Listeners {
   readonly onProgress?: ((progress: Progress) => void) | undefined;
   /** Called at the end with the time of each part. Measuring makes the compiled engine slightly slower. */
   readonly onProfile?: ((profile: Profile) => void) | undefined;
+  /** Called at the end of the first search, and again if that starts anew. See `BreadthOptions.countsActions`. */
+  readonly onActionCounts?: ((counts: ActionCounts) => void) | undefined;
   /** Called if the states of `from` cannot be used, so that the search starts again. `reason` is a clause. */
   readonly onRestart?: ((reason: string) => void) | undefined;
   /** Called as soon as the check loses speed, workers or the disk. */

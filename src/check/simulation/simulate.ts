@@ -4,6 +4,7 @@ import { asUnsupported, type Unsupported } from "../../engine/abi/unsupported.js
 import type { EngineFactory } from "../../engine/engine.js";
 import type { Outline } from "../../engine/outline.js";
 import { type Remark, withRemarks } from "../../engine/remark.js";
+import type { ActionCounts } from "../../engine/search-counters.js";
 import type { SimulationResult } from "../../engine/simulation-result.js";
 import { inTimeSlices, type Signal, type TimeSliced } from "../../engine/time-slices.js";
 import { engineFactoryOf, languageOf } from "../../languages.js";
@@ -72,6 +73,8 @@ interface InternalOptions extends SimulateOptions {
   readonly described?: DescribedWalks;
   /** Called after each time slice, and after the last walk. */
   readonly onProgress?: (progress: SimulationProgress) => void;
+  /** Called after the last walk, also with the number of initial states that the first one had. */
+  readonly onActionCounts?: ((counts: ActionCounts, initial: number) => void) | undefined;
   /** Called before each counterexample is described, with a result that has no trace. */
   readonly onFailure?: ((untraced: SimulationResult) => void) | undefined;
   /** As for `check`. */
@@ -204,6 +207,7 @@ export async function simulateWith<S>(
     maxWalkWork: options.maxWork,
     helpers,
     picksActionFirst: options.picksActionFirst,
+    transitions: options.onActionCounts && engine.system.transitions.length,
     isEndedByViolation: options.isEndedByViolation ?? (options.runs === undefined && runs === Infinity),
   };
   const properties = selected.filter((claim) => claimOf(claim, model).kind === "property");
@@ -222,6 +226,7 @@ export async function simulateWith<S>(
   const grace = new Grace(options.signal, seconds);
   const stopped = await runWithinLimits(simulation, liveness, options);
   options.onProgress?.(simulation.progress);
+  if (simulation.actions !== undefined) options.onActionCounts?.(simulation.actions, simulation.first[0]?.initial ?? 0);
   if (liveness && simulation.failing.length === 0 && stopped !== "interrupted") await finish(liveness.conclude());
   const isChecked = (claim: number) => checked.includes(claim) || liveness?.checked.has(claim);
   const hasFailed = simulation.failing.length > 0 || liveness?.hasFailed;

@@ -8,29 +8,22 @@ import type { CheckResult, NamedValue } from "../../engine/result.js";
 import type { GraphVisitor, TlcAction, TlcState, TlcTrace } from "../../languages.js";
 import { replaceFile, writeFully } from "../../node/atomic-write.js";
 import { orCannotWrite, writeOutput } from "../../node/files.js";
-import { defaultMemory } from "../../node/free-memory.js";
-import { isHeapExhausted, reclaimMemory } from "../../node/heap-watch.js";
 import { refuseOutput } from "../../node/outputs.js";
 import { escapeDot } from "../../report/printable-text.js";
-import { withRoomBesideHeap } from "./heap-size.js";
 import type { Job } from "./load.js";
-import { codes, formatLocation, formatNow } from "./messages.js";
+import { formatLocation } from "./messages.js";
 import { snapshotOf, traceOutput } from "./outputs.js";
 import { formatAction, formatState, formatValue } from "./traces.js";
 
-/* `-dump`, `-coverage` and `-dumpTrace`. The first two visit the states of the check again, in one thread. */
+/* `-dump` and `-dumpTrace`. The first visits the states of the check again, in one thread. */
 
-/** The coverage measures its memory after this many steps. */
-const MEASURED_STEPS = 2 ** 16;
 const CHUNK_LENGTH = 2 ** 16;
 const COLOURS = 12;
 
 function visit({ view, out }: Job, { exact, counts }: CheckResult, visitor: GraphVisitor): void {
   const count = view.visitGraph(visitor, exact ? counts.states + 1 : counts.states);
-  if (visitor.isStopped?.())
-    out.caution(`The coverage counts only the first ${count} states, because the memory is full.`);
-  else if (count !== counts.states)
-    out.caution("The dump and the coverage are wrong, because the steps depend on registers or on the search.");
+  if (count !== counts.states)
+    out.caution("The dump is wrong, because the steps depend on registers or on the search.");
 }
 
 export function writeDump(job: Job, result: CheckResult): void {
@@ -109,35 +102,6 @@ function writeGraph(job: Job, result: CheckResult, options: readonly string[], w
     write("}\n");
   }
   write("}\n");
-}
-
-/** Prints for each action how many states it has found first, and how many it has generated. */
-export async function printCoverage(job: Job, result: CheckResult): Promise<void> {
-  const { flags, out, view, model } = job;
-  if (!flags.switches.has("-coverage") || model.hasOnlyAssumptions) return;
-  const memory = flags.memory === undefined ? defaultMemory().bytes : withRoomBesideHeap(flags.memory);
-  await reclaimMemory(memory);
-  const rows = new Map<string, { readonly action: TlcAction; distinct: number; generated: number }>();
-  const rowOf = (action: TlcAction) =>
-    cached(rows, `${action.name} ${action.head.start}`, () => ({ action, distinct: 0, generated: 0 }));
-  const byAction = new Map(view.actions().map((action) => [action, rowOf(action)]));
-  let steps = 0;
-  let isFull = false;
-  visit(job, result, {
-    isStopped: () => isFull,
-    step: (_from, _to, action, isNew) => {
-      if (++steps % MEASURED_STEPS === 0) isFull = process.memoryUsage.rss() > memory || isHeapExhausted();
-      const row = byAction.get(action) ?? rowOf(action);
-      row.generated += 1;
-      row.distinct += Number(isNew);
-    },
-  });
-  out.note(codes.coverageStart, `The coverage statistics at ${formatNow()}`);
-  for (const [at, { action, distinct, generated }] of [...rows.values()].entries()) {
-    const text = `<${action.name} ${formatLocation(model.source, action.head)}>: ${distinct}:${generated}`;
-    out.note(at === 0 ? codes.initialCoverage : codes.actionCoverage, text);
-  }
-  out.note(codes.coverageEnd, "End of statistics.");
 }
 
 export function writeTraceFiles(job: Job, trace: TlcTrace): void {

@@ -3,6 +3,7 @@ import type { Untraced } from "../../check/outcome/untraced.js";
 import { isRequested } from "../../engine/cut.js";
 import { listRemarks } from "../../engine/remark.js";
 import type { CheckResult, Counts, FaultResult } from "../../engine/result.js";
+import type { ActionCounts } from "../../engine/search-counters.js";
 import { checkWithin } from "../../node/check-within.js";
 import { defaultMemory } from "../../node/free-memory.js";
 import { reclaimMemory } from "../../node/heap-watch.js";
@@ -14,7 +15,8 @@ import { UNMEMOISED } from "../../report/verdict/lines.js";
 import { Interrupt } from "../supervisor/interrupt.js";
 import { supervisor } from "../supervisor/supervision.js";
 import { send } from "../supervisor/supervisor-messages.js";
-import { printCoverage, writeDump } from "./dumps.js";
+import { printCoverage } from "./coverage.js";
+import { writeDump } from "./dumps.js";
 import {
   type Failure,
   failuresOf,
@@ -47,7 +49,7 @@ export async function runSearch(job: Job): Promise<number | undefined> {
     out.caution("With SYMMETRY, the verdict on liveness can be wrong. `everystep check` visits every state for it.");
   out.note(codes.computingInitial, "Computing initial states...");
   const phases = new Phases(job);
-  const { result, isInterrupted, listing } = await search(job, phases);
+  const { result, isInterrupted, listing, actions } = await search(job, phases);
   const { counts, cut } = result;
   if (cut?.kind === "memory" && hasFallback(job, listing)) return undefined;
   const failures = failuresOf(job, result);
@@ -79,7 +81,8 @@ export async function runSearch(job: Job): Promise<number | undefined> {
   const status = last?.status ?? (isFalse ? 10 : printVerdict(job, result, failures.length > 0, isStopRequested));
   if (cut === undefined || isStopRequested) {
     writeDump(job, result);
-    if (!hasEndedAtStart) await printCoverage(job, result);
+    if (actions !== undefined && !hasEndedAtStart && !model.hasOnlyAssumptions)
+      printCoverage(job, actions, { states: counts.initial, steps: initial });
   } else if (job.flags.dump !== undefined) out.caution(`${job.flags.dump.file} is not written.`);
   if (hasEndedAtStart && (last?.isPassable || last?.code === codes.initialProperty)) return status;
   if (out.isFramed) printProgress(job, now);
@@ -104,6 +107,8 @@ interface Searched {
   readonly isInterrupted: boolean;
   /** Defined if the violations that `-continue` passes are already printed. */
   readonly listing: Listing | undefined;
+  /** Defined with `-coverage`. */
+  readonly actions: ActionCounts | undefined;
 }
 
 /** Only the interpreter lists all violations. So under `-continue`, compiled code first looks whether there is one. */
@@ -129,8 +134,13 @@ async function searchOnce(job: Job, phases: Phases, seconds: number | undefined,
   const { workers, switches, isTemporalAtEnd, isFirstOnly, isNewestFirst } = job.flags;
   send({ kind: "fallback", hasFallback: hasFallback(job, listing) });
   const interrupt = new Interrupt();
+  let actions: ActionCounts | undefined;
+  const onActionCounts = (counts: ActionCounts): void => {
+    actions = counts;
+  };
   try {
     const options = {
+      ...(switches.has("-coverage") && { onActionCounts }),
       continue: switches.has("-continue") && isFirstOnly,
       listing,
       // The flags have chosen the interpreter.
@@ -144,7 +154,7 @@ async function searchOnce(job: Job, phases: Phases, seconds: number | undefined,
     const result = await withinHeapSize(job, (memory, interpreterMemory) =>
       checkWithin(job.model, { ...options, interpreterMemory, endsAtDeadlock: true, supervisor }, { workers, memory }),
     );
-    return { result, isInterrupted: interrupt.signal.aborted, listing };
+    return { result, isInterrupted: interrupt.signal.aborted, listing, actions };
   } finally {
     interrupt.release();
   }

@@ -1,11 +1,13 @@
 import { startClock } from "../../check/clock.js";
 import { type SimulationProgress, simulate } from "../../check/simulation/simulate.js";
+import type { ActionCounts } from "../../engine/search-counters.js";
 import { affordableWorkers } from "../../node/resource-limits.js";
 import { NodeThreads } from "../../node/search-threads.js";
 import { onSlowdown } from "../progress.js";
 import { Interrupt } from "../supervisor/interrupt.js";
 import { sendFailures } from "../supervisor/supervision.js";
 import { send } from "../supervisor/supervisor-messages.js";
+import { printCoverage } from "./coverage.js";
 import { failuresOf, keepUntraced, printFailures, printPostconditions } from "./failures.js";
 import type { Job } from "./load.js";
 import { codes, formatNow, type Messages } from "./messages.js";
@@ -23,6 +25,10 @@ export async function runSimulation(job: Job): Promise<number> {
   const progress = new ProgressLines(out);
   send({ kind: "begun", seconds: flags.seconds, isResumed: false });
   const clock = startClock({ seconds: flags.seconds });
+  let printCounts: (() => void) | undefined;
+  const onActionCounts = (counts: ActionCounts, initial: number): void => {
+    printCounts = () => printCoverage(job, counts, { states: initial, steps: initial });
+  };
   const options: Parameters<typeof simulate>[1] = {
     seed,
     runs: simulation?.runs && simulation.runs * flags.workers,
@@ -32,6 +38,7 @@ export async function runSimulation(job: Job): Promise<number> {
     picksActionFirst: !flags.isGenerating,
     onWalk: simulation?.file === undefined ? undefined : walkWriter(job, simulation.file),
     described: "failures",
+    ...(flags.switches.has("-coverage") && { onActionCounts }),
     onProgress: (now) => progress.update(now),
     onFailure: (found) => {
       keepUntraced(job, found);
@@ -51,7 +58,7 @@ export async function runSimulation(job: Job): Promise<number> {
   const isFalse = result.stopped !== "interrupted" && printPostconditions(job, conclude(job, counts, failures));
   if (last === undefined && result.sample?.states.length === 0)
     out.caution("There is no initial state, so nothing was checked. `everystep check` shows why.");
-  if (flags.switches.has("-coverage")) out.caution("A simulation has no coverage.");
+  printCounts?.();
   // Like TLC, `-generate` counts each initial state once, and one successor for each step.
   const generated = steps + (flags.isGenerating ? job.view.countInitial(MAX_COUNTED_INITIAL) : runs);
   progress.print(generated);

@@ -13,6 +13,8 @@ export interface PackedOptions extends Bounds, Collector, Purpose {
   readonly stop?: (() => boolean) | undefined;
   /** See `BreadthOptions`. */
   readonly onActivity?: ((activity?: string) => void) | undefined;
+  /** See `BreadthOptions`. */
+  readonly countsActions?: boolean | undefined;
   /** The number of workers, 1 by default. */
   readonly workers?: number | undefined;
   /** Starts the other workers. Without it, this thread works alone. */
@@ -76,5 +78,6 @@ export function workersOptions(given: PackedOptions, isHosted = false): WorkersO
     heapStart: saved?.store === undefined ? saved?.heap?.[0] : undefined,
     disk,
     recordedAtoms,
+    countsActions: options.countsActions,
   };
 }

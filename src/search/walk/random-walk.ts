@@ -1,6 +1,7 @@
 import { meter } from "../../base/meter.js";
 import type { BranchOrigin } from "../../engine/branch-origin.js";
 import { ALL_ACTIONS, ANY_ACTION, type Draws, keyAt, MAX_LISTED } from "../../engine/draws.js";
+import { ActionCounts } from "../../engine/search-counters.js";
 import { CalmRun } from "./calm-run.js";
 import { type Branches, changing, mixed, type Policy, type Stuttering, uniform } from "./policies.js";
 import { type Cursor, takeSteps } from "./take-steps.js";
@@ -69,6 +70,8 @@ export interface WalkSettings {
    * with some inside the constraints. Only for TLA+.
    */
   readonly picksActionFirst?: boolean | undefined;
+  /** The number of transitions, if the steps of each are to be counted. */
+  readonly transitions?: number | undefined;
 }
 
 /** Iterations depend on the caches of a worker, so they count only in blocks that an ordinary step does not fill. */
@@ -95,9 +98,13 @@ export class Walk implements Cursor, Branches, Stuttering {
   readonly start: number;
   /** Random numbers drawn so far: one for each state. */
   draws = 0;
+  /** The number of initial states from which it has chosen. */
+  initial = 0;
   /** Counts its states, their branches, and long loops. */
   work = 0;
   ending: Ending | undefined;
+  /** Defined with `WalkSettings.transitions`. It checks only the steps that it takes, unless it `picksActionFirst`. */
+  readonly actions: ActionCounts | undefined;
   /** Undoes the effects of the spec since its start. */
   readonly rewind: (() => void) | undefined;
   readonly #length: number;
@@ -121,6 +128,7 @@ export class Walk implements Cursor, Branches, Stuttering {
     const { seed, length, maxWalkWork = Infinity, isMixed, picksActionFirst = false } = settings;
     this.walker = walker;
     this.start = start;
+    this.actions = settings.transitions === undefined ? undefined : new ActionCounts(settings.transitions);
     this.#length = Math.max(0, length);
     this.#maxWork = maxWalkWork;
     this.#unitsPerWork = settings.unitsPerWork ?? Infinity;
@@ -188,11 +196,17 @@ export class Walk implements Cursor, Branches, Stuttering {
 
   move(choice: number): void {
     const { walker } = this;
-    const isInside = this.#checked !== undefined || walker.check(choice);
+    const isInside = this.#checked !== undefined || this.#check(choice);
     this.draws += 1;
     walker.move(this.#checked?.[choice] ?? choice);
     if (walker.violations.length > 0) this.ending = "violation";
     else if (!isInside) this.ending = "constraint";
+  }
+
+  #check(branch: number): boolean {
+    const isInside = this.walker.check(branch);
+    if (this.draws > 0) this.actions?.add(this.originOf(branch).transition, 1, Number(isInside));
+    return isInside;
   }
 
   #countBranches(): number | Ending {
@@ -206,7 +220,10 @@ export class Walk implements Cursor, Branches, Stuttering {
     walker.draws.beginRound(0);
     const branches = (this.draws > 0 && this.#calm?.expand()) || expandUntilCertain(walker);
     this.#countWork(branches);
-    if (this.draws === 0) this.#maxWork += this.work;
+    if (this.draws === 0) {
+      this.initial = branches;
+      this.#maxWork += this.work;
+    }
     if (walker.violations.length > 0) return "violation";
     if (branches === 0) return this.draws === 0 ? "done" : walker.checkDeadlock();
     const ending = this.draws > 0 && walker.hasCrashes ? walker.checkDeadlock() : "done";
@@ -231,7 +248,7 @@ export class Walk implements Cursor, Branches, Stuttering {
     const { draws } = walker;
     for (let branches = first, redraws = 0; ; ) {
       for (let branch = 0; branch < branches; branch++) {
-        if (walker.check(branch)) inside.push(branch);
+        if (this.#check(branch)) inside.push(branch);
         if (walker.violations.length > 0) return [branch];
       }
       if (inside.length > 0) return inside;

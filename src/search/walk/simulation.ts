@@ -1,8 +1,9 @@
 import { Unsupported } from "../../engine/abi/unsupported.js";
+import { ActionCounts } from "../../engine/search-counters.js";
 import type { MoreThreads } from "../runtime/team.js";
 import type { CompiledWalker } from "./compiled-walker.js";
 import { type Ending, HAS_ERROR, REACHED, Walk, type Walker, type WalkSettings } from "./random-walk.js";
-import { LOGGED_WALKS, WalksAhead } from "./walks-ahead.js";
+import { WalksAhead } from "./walks-ahead.js";
 
 /** Threads start after this many draws. */
 const DRAWS_ALONE = 1 << 15;
@@ -37,7 +38,7 @@ export interface SimulationSettings extends WalkSettings {
 /** A `CompiledWalker`, or a `TieredWalker`. */
 export type FastWalker = Walker & Pick<CompiledWalker, "code" | "recoverFrom">;
 
-export type WalkSummary = Pick<Walk, "start" | "draws" | "ending"> & Partial<Pick<Walk, "rewind">>;
+export type WalkSummary = Pick<Walk, "start" | "draws" | "ending"> & Partial<Pick<Walk, "rewind" | "initial">>;
 
 export interface SimulationProgress {
   /** The states of all walks, with the current one. */
@@ -57,6 +58,8 @@ export class Simulation {
   readonly endings: Record<Ending, number> = { length: 0, deadlock: 0, done: 0, constraint: 0, violation: 0 };
   /** For each reachable that is evaluated, the number of walks that reach it, and of those with an error in it. */
   readonly reached: readonly { runs: number; errors: number }[];
+  /** The sum of `Walk.actions`. */
+  readonly actions: ActionCounts | undefined;
   /** The first walk with each violation, in order. */
   readonly failing: WalkSummary[] = [];
   /** The first `FIRST_WALKS` walks. */
@@ -85,6 +88,7 @@ export class Simulation {
     this.#interpreted = interpreted;
     this.#compiled = compiled;
     this.#settings = settings;
+    this.actions = settings.transitions === undefined ? undefined : new ActionCounts(settings.transitions);
     this.reached = Array.from(interpreted.reached ?? [], () => ({ runs: 0, errors: 0 }));
   }
 
@@ -121,7 +125,7 @@ export class Simulation {
   /** Ends the current walk. */
   stop(): void {
     if (this.#walk !== undefined) this.#continue(this.#walk, STEPS_AFTER_STOP);
-    if (this.#walk !== undefined) this.#count(this.#walk, this.#walk.walker.reached);
+    if (this.#walk !== undefined) this.#count(this.#walk, this.#walk.walker.reached, this.#walk.actions?.cells);
   }
 
   endThreads(): void {
@@ -144,9 +148,11 @@ export class Simulation {
       calmShare,
       prefersChange,
       picksActionFirst,
+      transitions: this.#settings.transitions,
     });
     if (!this.#ahead.team.isReady) return undefined;
-    const walks = Math.min(Math.min(ROUND_SHARE * this.runs, runs - this.runs) / (helpers.count + 1), LOGGED_WALKS / 2);
+    const wanted = Math.min(ROUND_SHARE * this.runs, runs - this.runs) / (helpers.count + 1);
+    const walks = Math.min(wanted, this.#ahead.capacity / 2);
     const size = this.last.draws * Math.ceil((walks * position) / this.runs / this.last.draws);
     this.#ahead.assign(position + size, size);
     return this.#ahead;
@@ -159,7 +165,7 @@ export class Simulation {
       const logged = this.#walk === undefined ? ahead?.find(this.#position) : undefined;
       if (logged !== undefined && this.#known.has(logged.violations)) {
         const walk = { start: this.#position, draws: logged.draws, work: logged.work, ending: logged.ending };
-        this.#count(walk, logged.reached);
+        this.#count(walk, logged.reached, logged.actions);
         this.skipped += 1;
         continue;
       }
@@ -191,11 +197,16 @@ export class Simulation {
     if (this.#known.size > known) this.failing.push(walk);
     if (walk.draws > 0 && walk.walker.violations.length === 0) this.#settings.onPassed?.();
     this.#hasExited = walk.walker.isExitRequested?.() === true;
-    this.#count(walk, walk.walker.reached);
+    this.#count(walk, walk.walker.reached, walk.actions?.cells);
     return left;
   }
 
-  #count(walk: WalkSummary & Pick<Walk, "work">, reached: Uint8Array | undefined): void {
+  #count(
+    walk: WalkSummary & Pick<Walk, "work">,
+    reached: Uint8Array | undefined,
+    actions: Float64Array | undefined,
+  ): void {
+    if (actions !== undefined) this.actions?.addAll(actions);
     reached?.forEach((bits, index) => {
       const counts = this.reached[index];
       if (counts === undefined) return;

@@ -19,16 +19,22 @@ import type { WalkCode } from "./walk-code.js";
  */
 
 /** The most walks in the log of a range. */
-export const LOGGED_WALKS = 1 << 17;
+const LOGGED_WALKS = 1 << 17;
 
 /** Indices in a log. `next` is the start of the next walk, and the range is finished if that is `end` or more. */
 const head = { next: 0, end: 1, count: 2, length: 3 } as const;
 
-/** Indices in the entry of a walk. The entries follow the head. */
+/** Indices in the entry of a walk. The cells of `Walk.actions` follow in it. The entries follow the head. */
 const entry = { start: 0, draws: 1, ending: 2, violations: 3, work: 4, length: 5 } as const;
 
 /** The address in a log at which the entries end. `Walker.reached` of each walk follows. */
 const REACHED_START = 8 * (head.length + LOGGED_WALKS * entry.length);
+
+/** Returns the length of an entry, and how many a log has room for. */
+function entriesOf({ transitions = 0 }: WalkSettings): { readonly width: number; readonly capacity: number } {
+  const width = entry.length + 2 * transitions;
+  return { width, capacity: Math.floor((LOGGED_WALKS * entry.length) / width) };
+}
 
 function reachedIn(log: Float64Array, walk: number, reachables: number): Uint8Array {
   return new Uint8Array(log.buffer, REACHED_START + walk * reachables, reachables);
@@ -51,6 +57,7 @@ export interface LoggedWalk {
   /** Two walks with the same number have the same violations. 0 means none. */
   readonly violations: number;
   readonly reached: Uint8Array | undefined;
+  readonly actions: Float64Array | undefined;
 }
 
 /** Returns the worker of a thread, which continues the walks of its range in each phase. */
@@ -59,15 +66,17 @@ export function walkThread({ code, settings, log, memory }: WalkThreadSetup): Ru
   const [first, { lowered }] = [new CompiledWalker(code), code];
   const walker: FastWalker = lowered === undefined ? first : new TieredWalker(first, () => lowered, 0);
   const numbers = new Map([["", 0]]);
+  const { width, capacity } = entriesOf(settings);
   let walk: Walk | undefined;
-  const append = ({ start, draws, work }: Walk, ending: Ending, index: number, workers: number): void => {
+  const append = ({ start, draws, work, actions }: Walk, ending: Ending, index: number, workers: number): void => {
     const key = walker.violations.join();
     if (!numbers.has(key)) numbers.set(key, numbers.size * workers + index);
     const count = log[head.count] ?? 0;
-    log.set([start, draws, endings.indexOf(ending), numbers.get(key) ?? 0, work], head.length + count * entry.length);
+    log.set([start, draws, endings.indexOf(ending), numbers.get(key) ?? 0, work], head.length + count * width);
+    if (actions !== undefined) log.set(actions.cells, head.length + count * width + entry.length);
     if (walker.reached !== undefined) reachedIn(log, count, code.reachables).set(walker.reached);
     log[head.count] = count + 1;
-    log[head.next] = count + 1 < LOGGED_WALKS ? start + draws : Infinity;
+    log[head.next] = count + 1 < capacity ? start + draws : Infinity;
   };
   return (_, index, workers) => {
     try {
@@ -93,6 +102,9 @@ function isOpen(log: Float64Array): boolean {
 /** The other workers of a simulation, as the first one uses them. */
 export class WalksAhead {
   readonly team: Team;
+  /** The most walks in a range. */
+  readonly capacity: number;
+  readonly #width: number;
   /** The first position of all ranges, and their end. */
   start = 0;
   end = 0;
@@ -106,6 +118,7 @@ export class WalksAhead {
     const memory = createMemory({ end: DRAWS_CELL + 8, hasHeap: false }, true);
     const bytes = REACHED_START + LOGGED_WALKS * code.reachables;
     this.#reachables = code.reachables;
+    ({ capacity: this.capacity, width: this.#width } = entriesOf(settings));
     this.#views = new MemoryViews(memory);
     this.#logs = Array.from({ length: count }, () => new Float64Array(new SharedArrayBuffer(bytes)));
     const shared = { kind: "walk", memory, code, settings } as const;
@@ -137,7 +150,7 @@ export class WalksAhead {
     const cursor = this.#cursor;
     for (let log = this.#logs[cursor.log]; log !== undefined; log = this.#logs[++cursor.log]) {
       for (; cursor.entry < (log[head.count] ?? 0); cursor.entry++) {
-        const at = head.length + cursor.entry * entry.length;
+        const at = head.length + cursor.entry * this.#width;
         const start = log[at + entry.start] ?? 0;
         if (start < position) continue;
         const ending = endings[log[at + entry.ending] ?? 0];
@@ -148,6 +161,7 @@ export class WalksAhead {
           ending,
           violations: log[at + entry.violations] ?? 0,
           reached: this.#reachables > 0 ? reachedIn(log, cursor.entry, this.#reachables) : undefined,
+          actions: this.#width > entry.length ? log.subarray(at + entry.length, at + this.#width) : undefined,
         };
       }
       cursor.entry = 0;

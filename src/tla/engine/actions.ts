@@ -70,9 +70,11 @@ const MAX_INSTANCES = 4096;
 /** From this many instances on, they begin with shared code. */
 const MANY_INSTANCES = 512;
 
+/** @param isLikeTlc true if actions to which TLC gives different names must not share a transition */
 export function splitNext(
   evaluator: Evaluator,
   next: Behaviour["next"] | undefined,
+  { isLikeTlc = false } = {},
 ): { readonly transitions: readonly Transition[]; readonly instances: readonly ActionInstance[] } {
   const found: NamedAction[] = [];
   const uses: (TemplateUse | undefined)[] = [];
@@ -114,7 +116,7 @@ export function splitNext(
   const transitionOf = (action: NamedAction): number => {
     const owner = action.path.length > 1 ? action : named({ ...action, term: withoutExists(action.term) });
     const [{ name }, span] = [owner, wholeSpan(owner, evaluator)];
-    const key = `${name} ${span.start}`;
+    const key = `${name} ${span.start} ${isLikeTlc ? action.span.start : ""}`;
     return cached(numbers, key, () => transitions.push({ kind: "action", name, span }) - 1);
   };
   const ofTemplates = new Map<object, { readonly transition: number; readonly isShared: boolean }>();

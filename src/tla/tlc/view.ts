@@ -48,13 +48,11 @@ export interface TlcTrace {
 export interface GraphVisitor {
   state?(number: number, state: Omit<TlcState, "action">, depth: number): void;
   /** `from` is undefined for an initial state, and `to` outside the constraints. */
-  step(from: number | undefined, to: number | undefined, action: TlcAction, isNew: boolean): void;
+  step(from: number | undefined, to: number | undefined, action: TlcAction): void;
   /** Follows a step that a constraint excludes. `constraint` is the body of the first false one. */
   excluded?(from: number, to: Omit<TlcState, "action">, action: TlcAction, constraint: Span): void;
   /** True if the states need their `alias`. */
   readonly hasAlias?: boolean;
-  /** True to end the visit early. */
-  isStopped?(): boolean;
 }
 
 /** Describes a model and its results in the terms of TLC's output. */
@@ -100,10 +98,11 @@ export class TlcView {
     return undefined;
   }
 
-  /** The initial predicate, then the disjuncts of the next-state action. */
+  /** The initial predicate, then the action of each of `Machine.transitions`. */
   actions(): readonly TlcAction[] {
     const initial = initialActionOf(this.#machine);
-    return initial === undefined ? [] : [initial, ...this.#machine.instances.map((_, at) => this.#action(at))];
+    const instances = new Map(this.#machine.instances.map(({ transition }, at) => [transition, at]));
+    return initial === undefined ? [] : [initial, ...[...instances.values()].map((at) => this.#action(at))];
   }
 
   /** Counts the initial states with their repetitions. A search may call it before it expands the first one. */
@@ -215,7 +214,7 @@ export class TlcView {
       const isNew = id === numbers.length && !traversal.isOutside(id);
       if (id === numbers.length) numbers.push(isNew ? count++ : undefined);
       if (isNew && system.isNewestFirst) stack.push(id);
-      visitor.step(from, numbers[id], action, isNew);
+      visitor.step(from, numbers[id], action);
       if (isNew) visitor.state?.(count - 1, describe(state), state.level);
       if (from !== undefined && numbers[id] === undefined)
         visitor.excluded?.(from, describe(state), action, this.#falseConstraint(system, state) ?? action.span);
@@ -225,7 +224,7 @@ export class TlcView {
       for (const { next, instance } of endingsOf(ordered?.machine ?? machine, state))
         if (next !== undefined) add(next, numbers[id], this.#action(instance));
     };
-    const mayContinue = (): boolean => count < most && !visitor.isStopped?.();
+    const mayContinue = (): boolean => count < most;
     const traversal: Traversal<State> = new Traversal(system, { mayContinue, expand });
     system.initial({ state: (state) => add(state, undefined, initial), fault: () => false });
     for (let id = stack.pop(); id !== undefined && mayContinue(); id = stack.pop()) expand(traversal.state(id), id);

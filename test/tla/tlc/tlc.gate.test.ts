@@ -170,6 +170,20 @@ Next == Left \/ Right \/ Reset`;
     expect(text.match(/(?<=>: )\d+:\d+/g)).toEqual(["1:1", "450:202950", "202950:202950", "0:1"]);
   });
 
+  test("-coverage names the actions as TLC does, also in a simulation", async () => {
+    const body = String.raw`VARIABLE x
+Init == x = 0
+Add(n) == x' = x + n
+Next == (\E n \in {1} : Add(n)) \/ (\E n \in {x} : Add(2 + n - x))
+Low == x < 2`;
+    const name = write("Adds", body, "INIT Init NEXT Next CONSTRAINT Low");
+    const rowsOf = ({ text }: { text: string }) =>
+      [...text.matchAll(/^<(\w+) .*>: (.*)/gm)].map(([, action, counts]) => `${action} ${counts}`);
+    expect(rowsOf(await tlc(name, "-coverage", "1"))).toEqual(["Init 1:1", "Add 1:2", "Next 0:2"]);
+    const walked = rowsOf(await tlc(name, "-coverage", "1", "-simulate", "num=10"));
+    expect(walked).toEqual(["Init 1:1", "Add 10:20", expect.stringMatching(/^Next 0:1\d$/)]);
+  });
+
   test("-tool names the file of each module, and the place of each error", async () => {
     const parsing = (text: string) => /ENDMSG 2220 @!@!@\n(.*?)@!@!@STARTMSG 2219/s.exec(text)?.[1];
     write("Inner", "Wrong == y + 1", "");

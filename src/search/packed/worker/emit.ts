@@ -75,6 +75,7 @@ function writeEmit({ code }: HostFunction, callees: Record<"inOrder" | "route", 
   const load = loadPacked(code, state, plan);
   code.i32(area.start).memory("i32.load", own.staged).set(write);
   nextBranch(code, branch, area);
+  if (plan.countsActions) storeTransition(code, transition, plan, area);
   storeWords(code, write, load, plan.words64);
   storeKey(code, write, branch, plan, area);
   countBranch(code, { load, transition }, plan, area);
@@ -91,6 +92,15 @@ function writeEmit({ code }: HostFunction, callees: Record<"inOrder" | "route", 
     code.call(callees.route).op("return");
   });
   code.i32(0);
+}
+
+/** If a block has more branches than positions, its batch is dropped. So the surplus may overwrite those of others. */
+function storeTransition(code: Code, transition: Local, plan: Plan, { start }: Area): void {
+  const position = (): Code => code.i32(start).memory("i32.load", own.position);
+  position().i32(plan.positions).op("i32.rem_u").elementAddress(4, plan.branchTransitions);
+  code.get(transition).memory("i32.store");
+  code.i32(start);
+  position().i32(1).op("i32.add").memory("i32.store", own.position);
 }
 
 /** Writes `route() → isFull`, which moves the staged records to the out-buffers. */

@@ -77,6 +77,8 @@ export const own = {
   isCountOnly: 52,
   /** The address of the next record on the stage. */
   staged: 56,
+  /** The position of the next branch in `Plan.branchTransitions`. */
+  position: 60,
   /** For each phase, the milliseconds spent in it so far, as a 64-bit float. */
   phaseTimes: 64,
   /** From here on, for each shard, the address of the next record, and the end of the buffer: 0 on the slow path. */
@@ -125,6 +127,8 @@ export interface PlanOptions {
   readonly hasCeiling?: boolean | undefined;
   /** True if they observe `cell.branchLimit`, and a key of the slow path has the transition plus 1 as its high half. */
   readonly hasBranchLimit?: boolean | undefined;
+  /** True if they fill `Plan.branchTransitions`. */
+  readonly countsActions?: boolean | undefined;
   readonly workers: number;
   readonly shards: number;
   readonly sizes?: Sizes | undefined;
@@ -178,6 +182,8 @@ export interface Plan extends PlanOptions {
   readonly bits: number;
   /** A word for each position. */
   readonly recordAt: number;
+  /** The same, with `countsActions`. */
+  readonly branchTransitions: number;
   readonly newStates: number;
   readonly predecessors: number;
   readonly newExcluded: number;
@@ -273,6 +279,7 @@ export function planOf(needs: PlanOptions): Plan {
     bounds: address(4 * (blocks + 1) * shards),
     bits: address(positions / 8),
     recordAt: address(4 * positions),
+    branchTransitions: address(needs.countsActions ? 4 * positions : 0),
     newStates: address(records * state),
     predecessors: address(5 * records),
     newExcluded: address(constraints > 0 ? records : 0),
