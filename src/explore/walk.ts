@@ -23,6 +23,7 @@ import {
   formatVisitLines,
   type Visit,
 } from "./walk-text.js";
+import { explainStep } from "./why-step.js";
 
 /*
  * A walk by typed commands: a line of text goes in, and text comes out. It needs no terminal.
@@ -150,8 +151,8 @@ export class Walk {
       run: (condition, signal) => this.#runUntil(condition, signal),
     },
     why: {
-      use: "why [CLAIM]",
-      help: "explain what is violated or reached, and what can still be avoided",
+      use: "why [NAME]",
+      help: "explain a claim or a disabled step, and what can still be avoided",
       run: (name, signal) => this.#explain(name, signal),
     },
     code: {
@@ -426,7 +427,9 @@ export class Walk {
   async #explain(name: string, signal: Signal | undefined): Promise<string[]> {
     const { state } = this.#present;
     const claims = this.#stepper.claims(state);
-    if (name !== "") return explainClaim(claims, name, this.#style);
+    const isStep = name !== "" && claims.every((claim) => claim.name !== name);
+    const ofStep = isStep ? explainStep(name, this.#stepper, state, this.#steps, this.#style) : undefined;
+    if (name !== "") return ofStep ?? explainClaim(claims, name, this.#style);
     const special = claims.filter(({ kind, value }) => value === (kind === "reachable"));
     const others = claims.filter((claim) => !special.includes(claim)).map((claim) => sanitize(claim.name));
     const details = special.flatMap((claim) => explainClaim(claims, claim.name, this.#style));
@@ -498,9 +501,8 @@ function explainClaim(claims: readonly ClaimValue[], name: string, style: Style)
   if (claim?.why !== undefined) return ["", ...formatWhyLines(name, claim.why, "here", style)];
   if (claim?.fault !== undefined) return ["", `${sanitize(name)} has no value here: ${sanitize(claim.fault.message)}`];
   const names = claims.map((each) => `\`${each.name}\``);
-  throw new CommandError(
-    `there is no invariant or reachable \`${name}\`${names.length === 0 ? "" : `: there is ${joinWords(names)}`}`,
-  );
+  const known = names.length === 0 ? "" : `: there is ${joinWords(names)}`;
+  throw new CommandError(`there is no action, process, invariant or reachable \`${name}\`${known}`);
 }
 
 /** Splits `P(0), Send(1, 2) 3` into three words. */
