@@ -12,6 +12,7 @@ const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
 const printed = {
   check: () => documentSchema("src/report/formats/json.ts", "CheckDocument"),
+  each: () => documentSchema("src/report/formats/each-json.ts", "EachDocument"),
   diagnostics: () => documentSchema("src/report/diagnostics.ts", "DiagnosticsDocument"),
   program: () => documentSchema("src/conformance/check-program.ts", "ProgramResult"),
   protocol: () => JSON.stringify(schemasOf("src/conformance/protocol.ts", ["Message"])[0]),

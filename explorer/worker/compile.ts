@@ -101,6 +101,8 @@ export interface Settings {
   readonly constants: readonly { readonly name: string; readonly value: string }[];
   /** Errors in the constants that were typed in. */
   readonly errors: readonly string[];
+  /** Present if the model has `N in …`. The page checks one of them at a time. */
+  readonly combinations?: Compilation["combinations"] | undefined;
   /** The names of the runs of the model. */
   readonly runs?: readonly string[];
   readonly comparison?: DeclaredComparison | undefined;
@@ -114,11 +116,14 @@ export async function modelOfRun({ spec, name }: { readonly spec: SpecInput; rea
 }
 
 export async function readSettings(spec: SpecInput): Promise<Settings> {
+  // A value that is typed in replaces the set of the model.
+  const { combinations } = await compileSpec(isTla(spec) ? spec : { ...spec, constants: {} });
   const { models, model, diagnostics, source } = await compileSpec(spec);
   if (model !== undefined) {
     const { about, runs } = await stepperOf(spec);
     return {
       models,
+      combinations,
       runs: runs.map(({ name }) => name),
       constants: about.constants.map(({ name, value }) => ({ name, value: formatDatum(value) })),
       errors: [],
@@ -126,5 +131,5 @@ export async function readSettings(spec: SpecInput): Promise<Settings> {
     };
   }
   const typed = diagnostics.filter((each) => isInConstant(each, source, spec));
-  return { models, constants: [], errors: typed.map(({ message }) => message) };
+  return { models, combinations, constants: [], errors: typed.map(({ message }) => message) };
 }

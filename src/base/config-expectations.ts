@@ -9,7 +9,7 @@ import { unlessThrown } from "./unless-thrown.js";
 const MARK = "\\* @everystep";
 const RETYPE = "write exactly this mark, with a plain space";
 const MOVE = `begin a line with \`${MARK}\`, or disable the mark with a second \`\\*\` before it`;
-const KEYWORDS = ["holds", "fails", "deadlock", "states", "steps", "depth", "proved", "reduced", "module"];
+const KEYWORDS = ["holds", "fails", "deadlock", "states", "steps", "depth", "proved", "reduced", "module", "with"];
 /** A string, a block comment without a mark, or a character outside both. */
 const SKIPPED = /"(?:\\.|[^"\\\r\n])*"|\(\*(?:(?!\*\))[^@\r\n])*\*\)|(?![\\(]\*)[^"\r\n]/;
 /** A line with a comment that begins with a word. In a block comment, the line itself may begin with that. */
@@ -113,6 +113,21 @@ export function wrongExpectation(source: Source, span: Span, message: string, hi
  * @throws CallError E0772
  */
 export function parseExpectations(source: Source, name: string): ChosenModel {
+  const { expectations, proofs, isReduced, span } = parseComments(source);
+  return { name, expectations, span, ...(proofs.length > 0 && { proofs }), ...(isReduced && { isReduced }) };
+}
+
+/**
+ * Returns the text of the set after each `with N in`, by the name of its constant.
+ *
+ * @throws CallError E0772 if a comment has `with`, and any has an error
+ */
+export function parseSets({ name, text }: Pick<Source, "name" | "text">): Readonly<Record<string, string>> {
+  const hasSets = commentsIn(text).some(({ isMeant, words }) => isMeant && words.some((word) => word.text === "with"));
+  return hasSets ? Object.fromEntries(parseComments(new Source(name, text)).sets) : {};
+}
+
+function parseComments(source: Source) {
   const comments = hasExpectations(source.text) ? commentsIn(source.text) : [];
   const parser = new Parser(source);
   for (const { isExact, words, span } of comments) {
@@ -123,9 +138,8 @@ export function parseExpectations(source: Source, name: string): ChosenModel {
   // A space may follow the `@` of a mark that is read.
   const unread = marksIn(source.text).find(({ start }) => !read.has(start) && !read.has(start + 1));
   if (unread !== undefined) throw wrongExpectation(source, unread, "this mark is not read as an expectation", MOVE);
-  const { expectations, proofs, isReduced } = parser;
-  const span = comments[0]?.span ?? { start: 0, end: 0 };
-  return { name, expectations, span, ...(proofs.length > 0 && { proofs }), ...(isReduced && { isReduced }) };
+  const { expectations, proofs, isReduced, sets } = parser;
+  return { expectations, proofs, isReduced, sets, span: comments[0]?.span ?? { start: 0, end: 0 } };
 }
 
 /** Returns the names after `within`. Comments with an error accept nothing, and only a test reports that error. */
@@ -137,6 +151,7 @@ export function listAcceptedBounds({ name, text }: Pick<Source, "name" | "text">
 class Parser {
   readonly expectations: Expectation[] = [];
   readonly proofs: ExpectedProof[] = [];
+  readonly sets = new Map<string, string>();
   isReduced = false;
   #words: Word[] = [];
   #last: Span = { start: 0, end: 0 };
@@ -174,11 +189,25 @@ class Parser {
     } else if (kind === "states" || kind === "steps" || kind === "depth")
       expectations.push({ kind, count: this.#number(), span });
     else if (kind === "deadlock") expectations.push({ kind, span });
+    else if (kind === "with") this.#list(",", () => this.#set());
     else if (kind === "reduced") this.isReduced = true;
     else {
       const hint = suggestionHint(kind, KEYWORDS) ?? `one begins with \`${KEYWORDS.join("`, `")}\``;
       throw wrongExpectation(source, span, `\`${kind}\` is no expectation`, hint);
     }
+  }
+
+  /** Reads `N in 2..4`. Outside brackets, a comma, a semicolon or a keyword ends the set. */
+  #set(): void {
+    const { text: name, span } = this.#take(/^\w+$/, "the name of a constant");
+    if (this.sets.has(name)) throw wrongExpectation(this.source, span, `\`${name}\` has two sets of values`);
+    this.#take(/^\\?in$/, "`in` and a set");
+    const { start } = this.#take(/^[^,;]/, "a set, like `2..4`").span;
+    const text = (): string => this.source.slice({ start, end: this.#last.end });
+    const isOpen = (): boolean => text().split(/[([{]|<</).length > text().split(/[)\]}]|>>/).length;
+    while (isOpen() || ![",", ";", ...KEYWORDS].includes(this.#words[0]?.text ?? ";"))
+      this.#take(/./, "a closing bracket");
+    this.sets.set(name, text());
   }
 
   #claim(): { readonly claim: string; readonly span: Span } {

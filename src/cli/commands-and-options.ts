@@ -3,6 +3,7 @@ import { quoteForShell } from "../base/advised-command.js";
 import { withoutLogin } from "../node/errors.js";
 import { readVersion } from "../node/version.js";
 import { simulationFormats } from "../report/formats/formats.js";
+import type { CheckCommand } from "./check.js";
 import { addClusterOptions, cluster, clusterThread, worker } from "./cluster/commands.js";
 import {
   addResourceOptions,
@@ -17,6 +18,7 @@ import {
   specCommand,
 } from "./command-parts.js";
 import { conform, paths, types } from "./conformance-commands.js";
+import type { ExitStatus } from "./exit-status.js";
 import { addExploreOptions } from "./explore-options.js";
 import { formatCommands, formatExamples, formatStatuses, GUIDE, groupItems, groupOptions } from "./help-text.js";
 import { EDITOR_CHECK } from "./lsp/protocol.js";
@@ -29,6 +31,7 @@ import {
   parseCount,
   parseDuration,
   parseSeed,
+  parseSets,
   parseShard,
   parseWorkers,
 } from "./option-values.js";
@@ -136,6 +139,11 @@ function check(): Command {
     .description("Check the claims in every reachable state. If one fails, show a counterexample.")
     .argument("[file]", "a .steps spec, or a TLA+ module or configuration; optional with --resume");
   return addClusterOptions(addTableOptions(addResourceOptions(addTlaOptions(addSpecOptions(command)))))
+    .addOption(
+      new Option("--each <name=set>", "check each of these values of a constant; can be repeated")
+        .argParser(collect)
+        .conflicts(["run", "resume"]),
+    )
     .option("--claim <name>", "check only this claim; can be repeated", collectNames)
     .option("--no-deadlock", "do not check for deadlock")
     .option("--continue", "go on after the first violation, and decide every claim")
@@ -179,6 +187,7 @@ function check(): Command {
         "everystep check examples/bakery.steps",
         "everystep check examples/byzantine.steps --model three --continue",
         "everystep check examples/dijkstra.steps --const N=3 --claim MutualExclusion",
+        "everystep check examples/dijkstra.steps --each N=1..3",
         "everystep check examples/bakery.steps --model hasty --out bakery.run",
         "everystep check examples/dijkstra.steps --const N=4 --time 0.1s --checkpoint dijkstra.saved",
         "everystep check --resume dijkstra.saved",
@@ -192,8 +201,14 @@ function check(): Command {
       if (file === undefined && flags.resume === undefined) command.error("error: missing required argument 'file'");
       if (file !== undefined && flags.run !== undefined && !flags.hunt)
         return run(async () => (await import("./runs/check-run.js")).checkRun)(file, flags);
-      return run(async () => (await import("./check.js")).runCheck)(file, { ...flags, claims: flags.claim });
+      const each = parseSets(flags.each ?? [], flags.const ?? []);
+      return run(async () => checkOneOrEach)(file, { ...flags, claims: flags.claim, each });
     });
+}
+
+async function checkOneOrEach(file: string | undefined, command: CheckCommand): Promise<ExitStatus> {
+  const ended = await (await import("./check.js")).runCheck(file, command);
+  return typeof ended === "number" ? ended : (await import("./each/check-each.js")).checkEach(ended, command);
 }
 
 function test(): Command {
@@ -203,6 +218,7 @@ function test(): Command {
   for (const option of addTlaOptions(new Command()).options)
     if (["library", "allow-read", "env"].includes(option.name())) command.addOption(option);
   return addResourceOptions(command)
+    .option("-m, --model <name>", "test only the models and configurations of this name", normalizeName)
     .option("--time <duration>", "limit the check of each model: 30s, 5m", parseDuration)
     .option("--shard <part/parts>", "check one part of the models: 2/4 is the second of four", parseShard)
     .option("--strict", "fail on findings, unless the model has `// @accept CODE`")

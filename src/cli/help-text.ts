@@ -7,7 +7,7 @@ const MANY_OPTIONS = 10;
 
 /** In the order of the help. The other options of a command come first. */
 const OPTION_GROUPS: Readonly<Record<string, string>> = {
-  "Spec and model:": "model const root config library pluscal allow-read allow-write env",
+  "Spec and model:": "model const each root config library pluscal allow-read allow-write env",
   "Output:": "format out output full lanes no-lanes column labels no-labels progress profile",
   "Limits and resources:": "max-states max-depth max-nodes max-steps time workers memory spill no-spill engine",
   "Checkpoints:": "checkpoint every anew resume",

@@ -124,11 +124,35 @@ export function collectNames(text: string, before: readonly string[] = []): read
  * @throws CallError E0730, E0731
  */
 export function parseConstants(texts: readonly string[]): Record<string, string> {
+  const list = texts.find((text) => /=\s*-?\d+(\s*,\s*-?\d+)+\s*$/.test(text));
+  if (list !== undefined) throw malformedConstant(list, "--const", `to check each value, write \`--each ${list}\``);
+  return parseAssignments(texts, "--const", "N=4");
+}
+
+/**
+ * Parses the `N=1..4` of every `--each`. A list such as `2,3,5` becomes a set.
+ *
+ * @param constants the values of `--const`
+ * @throws CallError E0730, E0731
+ */
+export function parseSets(texts: readonly string[], constants: readonly string[]): Record<string, string> {
+  const sets = Object.entries(parseAssignments(texts, "--each", "N=1..4"));
+  const twice = sets.find(([name]) => Object.hasOwn(parseConstants(constants), name));
+  if (twice !== undefined) throw constantTwice(twice[0], "the command");
+  const isList = (text: string): boolean => {
+    const outer = text.replace(/[([{][^()[\]{}]*[)\]}]|<<[^<]*?>>/g, "");
+    return outer === text ? text.includes(",") : isList(outer);
+  };
+  return Object.fromEntries(sets.map(([name, text]) => [name, isList(text) ? `{${text}}` : text]));
+}
+
+function parseAssignments(texts: readonly string[], option: string, example: string): Record<string, string> {
   const values = new Map<string, string>();
   for (const text of texts) {
     const [, name, value] = /^\s*((?:\p{L}[\p{L}\d_]*\.)?\p{L}[\p{L}\d_]*)\s*=(.*)$/su.exec(normalizeName(text)) ?? [];
-    if (name === undefined || value === undefined || value.trim() === "") throw malformedConstant(text);
-    if (values.has(name)) throw constantTwice(name);
+    if (name === undefined || value === undefined || value.trim() === "")
+      throw malformedConstant(text, option, `write \`${option} ${example}\``);
+    if (values.has(name)) throw constantTwice(name, `\`${option}\``);
     values.set(name, value.trim());
   }
   return Object.fromEntries(values);

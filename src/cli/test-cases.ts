@@ -2,8 +2,9 @@ import { parse } from "node:path";
 import { isError } from "../base/diagnostic.js";
 import type { Source, Span } from "../base/source.js";
 import type { OtherModel } from "../check/further/taken-elsewhere.js";
+import type { Combination } from "../engine/language/combinations.js";
 import type { Outline } from "../engine/outline.js";
-import { createFileCompiler, type FileCompilation } from "../node/compile-file.js";
+import { createFileCompiler, type FileCompilation, type SpecOptions } from "../node/compile-file.js";
 import { CallError, noModels, orCallError } from "../node/errors.js";
 import { createFileReader } from "../node/files.js";
 import { moduleOf } from "../node/tested-configs.js";
@@ -13,6 +14,7 @@ import { isDoubt } from "../report/strict.js";
 import { plain } from "../report/style.js";
 import type { TestOutcome } from "../report/test-results.js";
 import { type Compilation, declaredModels } from "../steps/compile.js";
+import { unknownModel } from "../steps/errors/claims.js";
 import { importOf } from "../steps/service/imports.js";
 import { declaredRuns } from "../steps/syntax/declared-runs.js";
 import { includesIn, specOfPart } from "../steps/syntax/references.js";
@@ -31,9 +33,11 @@ export interface TestCase {
   /** True for a TLA+ configuration. `model` is then the name of its module. */
   readonly isConfig?: boolean;
   /** Undefined if the spec has errors, and for a configuration. */
-  readonly compilation?: () => FileCompilation;
+  readonly compilation?: (constants?: Combination) => FileCompilation;
+  /** Present for one of the combinations of a model with `N in …`. */
+  readonly constants?: Combination | undefined;
   /** The other models of its spec, also those of other shards. */
-  readonly others?: readonly OtherModel[];
+  readonly others?: readonly OtherModel[] | undefined;
   readonly error?: string;
 }
 
@@ -47,14 +51,17 @@ export interface TestSuite {
   cases(): readonly TestCase[];
 }
 
+interface SuiteOptions extends Pick<SpecOptions, "memory" | "root" | "model"> {
+  readonly shard?: Shard | undefined;
+}
+
 /** Reads the files, and leaves out libraries. Their models and runs are dealt to the shards in turn. */
 export function readSuites(
   paths: readonly string[],
   configs: readonly string[],
-  { part, parts }: Shard = { part: 1, parts: 1 },
-  memory?: number,
-  root?: string,
+  { shard: { part, parts } = { part: 1, parts: 1 }, memory, root, model: wanted }: SuiteOptions,
 ): readonly TestSuite[] {
+  const isWanted = ({ model }: TestName): boolean => wanted === undefined || model === wanted;
   const inShard = <T>(all: readonly T[], first: number): T[] =>
     all.filter((_, at) => (first + at) % parts === part - 1);
   let before = 0;
@@ -64,18 +71,36 @@ export function readSuites(
     return { path, text, read, declared: typeof text === "string" ? testsIn(path, text, root, read) : [] };
   });
   const specs = withoutLibraries(found).map(({ path: file, text, read, declared }) => {
-    const tests = declared.length === 0 ? [{ model: undefined }] : declared;
+    const tests = (declared.length === 0 ? [{ model: undefined }] : declared).filter(isWanted);
     const first = before;
     before += tests.length;
     const names = inShard(tests, first).map((test) => ({ file, ...test }));
     const cases = (): readonly TestCase[] => {
       if (names.length === 0) return [];
       const all = typeof text === "string" ? orCallError(() => casesOf(file, text, root, read)) : text;
-      return inShard(all instanceof CallError ? [{ file, model: undefined, error: errorText(all) }] : all, first);
+      const cases = all instanceof CallError ? [{ file, model: undefined, error: errorText(all) }] : all;
+      return inShard(
+        cases.filter((each) => each.error !== undefined || isWanted(each)),
+        first,
+      );
     };
     return { file, names, cases };
   });
-  return [...specs, ...inShard(configs, before).map(configSuite)];
+  // As in `check`, the name of a configuration is that of its file.
+  const chosen = configs.filter((file) => isWanted({ model: parse(file).name }));
+  if (wanted !== undefined && before + chosen.length === 0) {
+    const models = found.flatMap(({ declared }) => declared.flatMap(({ model }) => model ?? []));
+    const unknown = unknownModel(wanted, [...models, ...configs.map((file) => parse(file).name)]);
+    throw new CallError({ ...unknown, message: `there is no model or configuration \`${wanted}\`` });
+  }
+  return [...specs, ...inShard(chosen, before).map(configSuite)];
+}
+
+/** Returns a case for each combination of a model. A step that one of them takes is no finding in the others. */
+export function expandCase(whole: TestCase, combinations: readonly Combination[]): readonly TestCase[] {
+  const models = combinations.map((constants) => () => whole.compilation?.(constants).model);
+  const othersOf = (at: number) => whole.others && [...whole.others, ...models.toSpliced(at, 1)];
+  return combinations.map((constants, at) => ({ ...whole, constants, others: othersOf(at) }));
 }
 
 function casesOf(file: string, text: string, root: string | undefined, read: typeof readSpec): readonly TestCase[] {
@@ -84,13 +109,17 @@ function casesOf(file: string, text: string, root: string | undefined, read: typ
   const errors = errorsIn(first);
   const hasSameErrors = (model: string): boolean => errorsIn(compile({ model })) === errors;
   // An error that occurs with every model is reported once.
-  if (errors !== undefined && first.models.slice(1).every(hasSameErrors))
+  if (errors !== undefined && first.combinations === undefined && first.models.slice(1).every(hasSameErrors))
     return [{ file, model: undefined, ...placeOf(first), error: errors }];
   const all = first.models.map((model) => () => compile({ model }).model);
   const compiled = first.model ?? all.map((each) => each()).find((model) => model !== undefined);
   const runs = compiled?.tree.spec.runs ?? [];
   if (first.models.length + runs.length === 0) throw noModels(file);
-  const caseOf = (model: string | undefined): TestCase => ({ file, model, compilation: () => compile({ model }) });
+  const caseOf = (model: string | undefined): TestCase => ({
+    file,
+    model,
+    compilation: (constants) => compile({ model, constants, isListing: true }),
+  });
   return [
     ...first.models.map((model, at) => ({ ...caseOf(model), others: all.toSpliced(at, 1) })),
     ...runs.map(({ name, model }) => ({ ...caseOf(model?.text ?? first.models[0]), run: name.text })),
@@ -102,9 +131,10 @@ export function testsIn(path: string, text: string, root: string | undefined, re
   if (specOfPart(text) !== undefined) return [];
   const hasParts = includesIn(text).length > 0;
   const texts = hasParts ? textsWithParts({ name: path, text }, { read: createFileReader(path, root, read) }) : [text];
+  const models = texts.flatMap(declaredModels);
   return [
-    ...texts.flatMap(declaredModels).map((model) => ({ model })),
-    ...texts.flatMap(declaredRuns).map(({ name, model }) => ({ model, run: name })),
+    ...models.map((model) => ({ model })),
+    ...texts.flatMap(declaredRuns).map(({ name, model = models[0] }) => ({ model, run: name })),
   ];
 }
 

@@ -10,13 +10,14 @@ import { type OtherModel, withoutTakenElsewhere } from "../check/further/taken-e
 import type { InternalOptions } from "../check/options.js";
 import { isCutByMachine } from "../check/outcome/unfinished.js";
 import { acceptsAnyTrace, compareModel, hasSurprise, isOpenByGaps } from "../check/test-answer.js";
+import { allExcluded, type Combination, listAssignments } from "../engine/language/combinations.js";
 import { MEMORY } from "../engine/memory/buffers.js";
 import type { Outline } from "../engine/outline.js";
 import { hasRemark } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
 import { isStepsModel, languageOf } from "../languages.js";
 import { checkWithin } from "../node/check-within.js";
-import { type FileCompilation, inputsOf, type SpecOptions } from "../node/compile-file.js";
+import { describeExclusion, type FileCompilation, inputsOf, type SpecOptions } from "../node/compile-file.js";
 import { CANNOT_WRITE, CallError, cannotWrite } from "../node/errors.js";
 import { isStandardOutput, pathInCheckout, refuseEmptyPath, writeOutput } from "../node/files.js";
 import { reclaimMemory } from "../node/heap-watch.js";
@@ -38,8 +39,10 @@ import { applyStrict, joinTestRemarks, listTestRemarks, listUnaccepted } from ".
 import { shownCountsOf } from "../report/remarks/renumbering.js";
 import { formatMemoryBoundLines } from "../report/steps/memory-bound.js";
 import { formatMisfit } from "../report/steps/run-verdict.js";
+import type { Style } from "../report/style.js";
 import {
   formatJunit,
+  formatName,
   formatOutcome,
   formatSummary,
   formatTestJson,
@@ -62,6 +65,7 @@ import {
   doubtsIn,
   errorsIn,
   errorText,
+  expandCase,
   placeInSpec,
   placeOf,
   readSuites,
@@ -69,7 +73,7 @@ import {
   type TestSuite,
 } from "./test-cases.js";
 
-export interface TestCommand extends Resources, Pick<SpecOptions, "library" | "allowRead" | "env"> {
+export interface TestCommand extends Resources, Pick<SpecOptions, "library" | "allowRead" | "env" | "model"> {
   readonly format?: "text" | "json";
   readonly junit: string | undefined;
   /** Seconds for each model. */
@@ -90,7 +94,7 @@ export async function runTest(paths: readonly string[], command: TestCommand): P
     throw cannotWrite(command.junit, "the JSON goes there");
   checkResources(command.engine, command);
   const { specs, configs, skipped } = findTests(paths);
-  const files = readSuites(specs, configs, command.shard, command.memory, command.root);
+  const files = readSuites(specs, configs, command);
   const interrupt = new Interrupt();
   try {
     return await testFiles(files, skipped, command, interrupt.signal);
@@ -109,7 +113,7 @@ async function testFiles(
   const hasDocument = command.format === "json" || (command.junit !== undefined && isStandardOutput(command.junit));
   const print = hasDocument ? writeError : writeOut;
   const style = styleFor(hasDocument ? process.stderr : process.stdout);
-  const column = measureNames(files.flatMap(({ names }) => names));
+  let column = measureNames(files.flatMap(({ names }) => names));
   const outcomes: TestOutcome[] = [];
   /** The claims that no model checks, by file. */
   const unchecked = new Map<string, readonly string[]>();
@@ -122,37 +126,59 @@ async function testFiles(
   let isTerminated = false;
   const isOver = (): boolean => isTerminated || signal.aborted;
   /** The results of a terminated thread. */
-  const before = (termination()?.tested ?? []) as readonly CaseResult[];
-  const remaining: Pick<TestCase, "file" | "model" | "run">[] = [];
+  const before = (termination()?.tested ?? []) as readonly Tried[];
+  let count = 0;
+  const remaining: Pick<TestCase, "file" | "model" | "run" | "constants">[] = [];
+  const excluded: SkippedTest[] = [];
   for (const file of files) {
     if (isOver()) {
       remaining.push(...file.names);
       continue;
     }
     if (process.stderr.isTTY) showPhase(sanitize(file.file));
-    for (const each of file.cases()) {
+    const cases = [...file.cases()];
+    /** The combinations of the latest model that no assumption has excluded. */
+    let allowed = 0;
+    for (const [at, each] of cases.entries()) {
       if (isOver()) {
         remaining.push(each);
         continue;
       }
-      const previous = before[outcomes.length];
+      const previous = before[count++];
       if (process.stderr.isTTY) showPhase(`${sanitize(each.file)} ${each.model ?? ""}`);
       const tested = previous ?? (await tryCase(each, command, signal));
-      const { outcome, hasRun, isUndecided, unnamed = [], flags } = tested;
+      if (previous === undefined) send({ kind: "tested", outcome: tested });
+      if ("combinations" in tested) {
+        allowed = tested.combinations.length;
+        cases.splice(at + 1, 0, ...expandCase(each, tested.combinations));
+        column = Math.max(column, measureNames(cases));
+        continue;
+      }
+      if ("assumption" in tested && --allowed > 0) {
+        const { file, model, run, constants } = each;
+        excluded.push({ file, model, run, constants, reason: tested.assumption });
+        if (previous === undefined) print(formatSkipped(formatName(each), tested.assumption, style));
+        continue;
+      }
+      const checked = "assumption" in tested ? notRun(each, errorText(allExcluded())) : tested;
+      const { hasRun, isUndecided, unnamed = [], flags, doubts } = checked;
+      const outcome = { ...checked.outcome, ...(each.constants && { constants: each.constants }) };
       hasInvalidSpec ||= !hasRun;
       hasFailure ||= outcome.failures.length > 0 && !isUndecided;
       hasUndecided ||= isUndecided;
       if (unnamed.length > 0) unchecked.set(each.file, unnamed);
-      if (tested.doubts !== undefined) warnings.add(tested.doubts);
+      if (doubts !== undefined) warnings.add(doubts);
       if (
         (outcome.counts ?? outcome.steps) !== undefined &&
         outcome.proved === undefined &&
         outcome.failures.length > 0
       )
-        checkOfFailure ??= formatCommand("check", each.file, flags);
+        checkOfFailure ??= formatCommand("check", each.file, {
+          ...flags,
+          "--const": listAssignments(each.constants ?? {}),
+        });
       outcomes.push(outcome);
       if (previous !== undefined) continue;
-      send({ kind: "tested", outcome: tested });
       print(`${formatOutcome(outcome, column, style)}\n`);
       if (termination()?.cut === "time") continueAfterReport();
       else isTerminated = termination() !== undefined;
@@ -161,7 +187,7 @@ async function testFiles(
   for (const [file, names] of unchecked) {
     print(`${style.caution("!")} ${sanitize(file)}: no model checks ${joinWords(names.map(sanitize), "or")}\n`);
   }
-  for (const { file, reason } of skipped) print(`${style.faint(`– ${sanitize(file)}: skipped, ${reason}`)}\n`);
+  for (const { file, reason } of skipped) print(formatSkipped(sanitize(file), reason, style));
   for (const text of warnings) print(`\n${text}\n`);
   print(`\n${formatSummary(outcomes, style)}${remaining.length === 0 ? "" : `, ${remaining.length} not run`}\n`);
   if (checkOfFailure !== undefined) print(`See: ${sanitize(checkOfFailure)}\n`);
@@ -171,10 +197,12 @@ async function testFiles(
     ...[...unchecked].flatMap(([file, names]) =>
       names.map((name) => ({ file, model: `claim ${name}`, reason: `no model checks ${name}` })),
     ),
-    ...remaining.map(({ file, model, run }) => ({
+    ...excluded,
+    ...remaining.map(({ file, model, run, constants }) => ({
       file,
       model,
       run,
+      constants,
       reason: "not run, because the tests were stopped",
     })),
     ...ownSkipped.map((each) => ({ ...each, model: basename(each.file) })),
@@ -185,6 +213,10 @@ async function testFiles(
   if (hasInvalidSpec) return status.wrong;
   if (hasFailure) return status.fails;
   return isOver() || hasUndecided ? status.incomplete : status.holds;
+}
+
+function formatSkipped(name: string, reason: string, style: Style): string {
+  return `${style.faint(`– ${name}: skipped, ${sanitize(reason)}`)}\n`;
 }
 
 function inCheckout<T extends Pick<TestOutcome, "file" | "origin">>(test: T): T {
@@ -205,8 +237,16 @@ interface CaseResult {
   readonly doubts?: string | undefined;
 }
 
+/** A model with `N in …` first gives its combinations. An assumption may exclude one of these. */
+type Tried = CaseResult | { readonly combinations: readonly Combination[] } | { readonly assumption: string };
+
+function findUntested(each: TestCase, compilation: FileCompilation<Outline>): Tried | undefined {
+  const [{ combinations }, assumption] = [compilation, each.constants && describeExclusion(compilation)];
+  return combinations ? { combinations } : assumption ? { assumption } : undefined;
+}
+
 /** Runs a case. It fails if the engine does not support the spec. */
-async function tryCase(each: TestCase, command: TestCommand, signal: AbortSignal): Promise<CaseResult> {
+async function tryCase(each: TestCase, command: TestCommand, signal: AbortSignal): Promise<Tried> {
   try {
     return await (each.isConfig ? runConfig : runCase)(each, command, signal);
   } catch (error) {
@@ -226,12 +266,12 @@ function notRun({ file, model, run, line, origin }: TestCase, failure: string): 
   };
 }
 
-async function runCase(each: TestCase, command: TestCommand, signal: AbortSignal): Promise<CaseResult> {
+async function runCase(each: TestCase, command: TestCommand, signal: AbortSignal): Promise<Tried> {
   if (each.compilation === undefined) return notRun(each, each.error ?? "");
-  const compilation = each.compilation();
+  const compilation = each.compilation(each.constants);
   const { model, diagnostics } = compilation;
   const place = { file: each.file, model: each.model, run: each.run, ...placeOf(compilation) };
-  if (model === undefined) return notRun(place, errorsIn(compilation) ?? "");
+  if (model === undefined) return findUntested(each, compilation) ?? notRun(place, errorsIn(compilation) ?? "");
   if (each.run !== undefined) return testRun(each, each.run, model, command, signal);
   const searched = expectsOnlyProofs(model.chosen)
     ? withoutSearch(model, model.chosen)
@@ -279,11 +319,8 @@ async function testRun(
   return { outcome, hasRun: true, isUndecided: outcome.isCutOff, flags: { "--run": [run] } };
 }
 
-async function runConfig(
-  { file, model: name }: TestCase,
-  command: TestCommand,
-  signal: AbortSignal,
-): Promise<CaseResult> {
+async function runConfig(each: TestCase, command: TestCommand, signal: AbortSignal): Promise<Tried> {
+  const { file, model: name, constants } = each;
   // Assumptions can take as long as a search, so they have its time limit, and are not evaluated again after that.
   const ended = termination()?.cut;
   if (ended !== undefined) {
@@ -291,11 +328,11 @@ async function runConfig(
     return { ...notRun({ file, model: name }, present(reason)), hasRun: true, isUndecided: ended !== "time" };
   }
   send({ kind: "begun", seconds: command.time, isResumed: false });
-  const test = await compileTest(file, command, readWithin(command.memory, readSpec));
+  const test = await compileTest(file, { ...command, constants }, readWithin(command.memory, readSpec));
   const { compilation, chosen, line } = test;
   if (command.junit !== undefined) refuseOutput(command.junit, JUNIT, inputsOf(compilation));
   const [{ model, input }, place] = [compilation, { file, model: name, line }];
-  if (model === undefined) return notRun(place, errorsIn(compilation) ?? "");
+  if (model === undefined) return findUntested(each, compilation) ?? notRun(place, errorsIn(compilation) ?? "");
   const claims = [...new Set(model.claims.map(({ name }) => name))];
   const searched = expectsOnlyProofs(chosen)
     ? withoutSearch(model, chosen, test.afterSearch)

@@ -7,6 +7,8 @@ import { languageOfFile } from "../engine/language.js";
 const DROPPED = [
   // Limits: the advice leads beyond them.
   ...["--max-states", "--max-depth", "--time", "--bounded", "--hunt"],
+  // The advice is about one combination.
+  "--each",
   // A seed means something else in each command.
   "--seed",
   // The form of the report, and files that would be overwritten.
@@ -16,7 +18,7 @@ const DROPPED = [
 ];
 
 /** `test` takes the options of both languages, but other commands refuse those of the other one. */
-const FOREIGN = { steps: ["--library", "--allow-read", "--env"], tla: ["--root"] };
+const FOREIGN = { steps: ["--library", "--allow-read", "--env"], tla: ["--root", "--model"] };
 
 /** Records the options that `command` parses. `create` returns another command by its name. */
 export function recordOptions(command: Command, create: (name: string) => Command | undefined): Command {

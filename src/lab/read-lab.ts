@@ -47,6 +47,10 @@ export function readLab(text: string, { name, read }: Pick<CompileOptions, "name
   const broken = compilations.find(({ model }) => model === undefined);
   if (broken !== undefined) return refuse(broken.diagnostics.filter(isError));
 
+  const several = models.find((_, at) => compilations[at]?.combinations !== undefined);
+  if (several !== undefined)
+    return refuse([errors.misplacedMark(several.name.span, "a lab has no `with N in …`", "write `// @each N in …`")]);
+
   const found: Diagnostic[] = [];
   const marked = markedLab(spec, source, read, (each) => found.push(each));
   if (found.length > 0) return refuse(found);

@@ -1,14 +1,17 @@
 import { existsSync } from "node:fs";
+import { quoteForShell } from "../base/advised-command.js";
 import { withMemoryObserver } from "../base/memory-observer.js";
 import type { PlusCalChoice, Renewed } from "../base/pluscal.js";
 import type { Source } from "../base/source.js";
 import { resolvePath } from "../base/sources/paths.js";
 import { type StoredFile, storedReader } from "../base/sources/read-log.js";
 import { Unsupported } from "../engine/abi/unsupported.js";
+import { type Combination, combinationError } from "../engine/language/combinations.js";
 import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import type { Model } from "../index.js";
-import { isStepsModel } from "../languages.js";
+import { isStepsModel, languageOf } from "../languages.js";
+import { formatOneLine } from "../report/explain-violation.js";
 import { type Compilation, createCompiler, findMissingSpecs } from "../steps/compile.js";
 import { choiceOf } from "../steps/model.js";
 import type { Spec, SpecInput } from "../tla/core.js";
@@ -29,6 +32,13 @@ export interface SpecOptions extends DataOptions {
   readonly model?: string | undefined;
   /** The parsed values of `--const`. */
   readonly constants?: Readonly<Record<string, string>> | undefined;
+  /** The sets of `--each`. They need `isListing`. */
+  readonly each?: Readonly<Record<string, string>> | undefined;
+  /**
+   * True to return only the `combinations` if constants have several values. Otherwise such a `.steps` model is
+   * refused, and a configuration has the values of its `CONSTANT`.
+   */
+  readonly isListing?: boolean | undefined;
   readonly root?: string | undefined;
   /** False to leave out the check for deadlock. */
   readonly deadlock?: boolean | undefined;
@@ -105,7 +115,23 @@ export function refuseTla(what: string, path: string, hint?: string): void {
 export function compileFile(path: string, options: SpecOptions, readText = readSpec): FileCompilation {
   refuseTlaOptions(options);
   if (options.root !== undefined) refuseMissingFolder(options.root);
-  return createFileCompiler(path, readText(path), options.root, readText)(options);
+  const compiled = createFileCompiler(path, readText(path), options.root, readText)(options);
+  const first = compiled.model && compiled.combinations && givenOf(compiled.model);
+  const name = Object.keys(compiled.combinations?.[0] ?? {}).find((each) => !options.varying?.includes(each));
+  if (first === undefined || name === undefined) return compiled;
+  const example = quoteForShell(`${name}=${first[name]}`);
+  const hint = `choose one, as in \`--const ${example}\`. The commands \`check\` and \`test\` try each`;
+  throw combinationError(`the model gives \`${name}\` several values, and only one can be used here`, hint);
+}
+
+/** Returns the constants that a model was given, as by `--const`. */
+export function givenOf(model: Outline): Combination {
+  return languageOf(model).instance(model).given;
+}
+
+/** Returns the text of the assumption that excludes the constants of a compilation. */
+export function describeExclusion({ excludedBy, source }: Pick<Compilation, "excludedBy" | "source">) {
+  return excludedBy && `\`${formatOneLine(source.slice(excludedBy))}\` is false`;
 }
 
 /** @throws CallError if an option is only for TLA+ */
@@ -136,9 +162,10 @@ export function createFileCompiler(
   };
   const compile = createCompiler(text, { name: path, read: Object.assign(read, { identify: reader.identify }) });
   let { observer } = readText;
-  return ({ model, constants, warn, deadlock: checksDeadlock }) => {
+  return ({ model, constants, each, isListing, warn, deadlock: checksDeadlock }) => {
     const atomicity = warn?.includes("atomicity") ?? false;
-    const compilation = withMemoryObserver(observer, () => compile({ model, constants, atomicity, checksDeadlock }));
+    const options = { model, constants, each, isListing, atomicity, checksDeadlock };
+    const compilation = withMemoryObserver(observer, () => compile(options));
     // Further models reuse the tree, and the memory may then be that of a search.
     observer = undefined;
     // The files of a saved run need not be on the disk.

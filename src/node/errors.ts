@@ -161,12 +161,12 @@ export function runOfOtherSpec(path: string, spec: string): CallError {
   return callError("E0724", `\`${spec}\` does not reach state 0 of the run \`${path}\``, hint);
 }
 
-export function malformedConstant(text: string): CallError {
-  return callError("E0730", `\`--const ${text}\` does not set a constant`, "write `--const N=4`");
+export function malformedConstant(text: string, option: string, hint: string): CallError {
+  return callError("E0730", `\`${option} ${text}\` does not set a constant`, hint);
 }
 
-export function constantTwice(name: string): CallError {
-  return callError("E0731", `\`--const\` sets \`${name}\` twice`);
+export function constantTwice(name: string, subject: string): CallError {
+  return callError("E0731", `${subject} sets \`${name}\` twice`);
 }
 
 export function unknownClaim(name: string, claims: readonly string[], what = "claim"): CallError {

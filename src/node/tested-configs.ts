@@ -105,7 +105,7 @@ export interface CompiledTest {
  */
 export async function compileTest(
   path: string,
-  { library, allowRead, env, memory }: SpecOptions,
+  { library, allowRead, env, memory, constants }: SpecOptions,
   readText: (path: string) => string,
 ): Promise<CompiledTest> {
   const source = new Source(path, readConfig(path, readText));
@@ -117,7 +117,8 @@ export async function compileTest(
   const varying = expectsOnlyProofs(chosen)
     ? chosen.proofs?.[0]?.every.filter((name) => chosen.proofs?.every(({ every }) => every.includes(name)))
     : [];
-  const compilation = await compileTlaFile(path, { library, allowRead, env, memory, claims, varying }, readText);
+  const options = { library, allowRead, env, memory, constants, claims, varying, isListing: true };
+  const compilation = await compileTlaFile(path, options, readText);
   refuseMarksInModules(compilation);
   const bounds = compilation.model?.constraints.map(({ name }) => name).concat(config?.view?.text ?? []);
   for (const each of named) {

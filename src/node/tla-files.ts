@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { basename, delimiter, dirname, extname, join } from "node:path";
 import { FILE_NOT_FOUND } from "../base/call-error.js";
-import { namedModuleIn, wrongExpectation } from "../base/config-expectations.js";
+import { namedModuleIn, parseSets, wrongExpectation } from "../base/config-expectations.js";
 import { didYouMean, hintText, INCOMPLETE_CONFIG } from "../base/diagnostic.js";
 import { withMemoryObserver } from "../base/memory-observer.js";
 import { Source } from "../base/source.js";
@@ -38,7 +38,7 @@ export async function compileTlaFile(
     const found = folders.map((folder) => join(folder, `${module}.tla`)).find((each) => existsSync(each));
     return found === undefined ? undefined : { name: found, text: readText(found) };
   };
-  const { defaultConfig, proposeConfig, withSamples } = await loadTla();
+  const { defaultConfig, listTlaCombinations, proposeConfig, withSamples } = await loadTla();
   const propose = (): string | undefined => {
     const lines = proposeConfig(text, { name, findModule, pluscal: options.pluscal }, false);
     // A configuration needs no line breaks, but a comment would hide the rest.
@@ -66,6 +66,13 @@ export async function compileTlaFile(
   const config = withSamples(text, given, options.varying ?? []);
   const claims = (options.claims ?? []).filter((claim) => claim !== "deadlock");
   const { constants = {}, pluscal = "auto", onPrint, isStored, simulationSeed: seed } = options;
+  const sets = options.isListing ? Object.entries({ ...parseSets(config), ...options.each }) : [];
+  const open = sets.filter(([constant]) => !Object.hasOwn(constants, constant));
+  if (open.length > 0) {
+    const listed = listTlaCombinations({ ...given, text, config, claims, pluscal }, Object.fromEntries(open));
+    const blank = { model: undefined, models: [], diagnostics: [], source: new Source(name, text) };
+    return { ...blank, texts: [], paths: [], ...("diagnostics" in listed ? listed : { combinations: listed }) };
+  }
   const mode = seed === undefined ? "bfs" : "simulate";
   const host = confinedHost(name, options);
   const others = { host, folders, findJavaClass: javaClassFinder(folders), onPrint, isStored, seed, mode } as const;
@@ -124,11 +131,22 @@ async function compileModules(
   };
   const withTexts = (compiled: TlaCompilation, choice: Pick<SpecInput, "renewed">): FileCompilation<Outline> => {
     const { model, diagnostics, source, data, renewed } = compiled;
+    const excludedBy = compiled.isAssumptionFalse ? compiled.assumption : undefined;
     const input = { ...given, ...choice, text, modules: [...found.values()], ...(data && { data }) };
     const files = [input, config, ...input.modules, ...textsOf(data)];
     const [texts, paths] = [files.map((each) => each.text), files.map((each) => each.name)];
     const other = renewed && { ...renewed, compilation: withTexts(renewed.compilation, { renewed: renewed.files }) };
-    return { model, models: [], diagnostics, source, texts, paths, input, ...(other && { renewed: other }) };
+    return {
+      model,
+      models: [],
+      diagnostics,
+      source,
+      texts,
+      paths,
+      input,
+      excludedBy,
+      ...(other && { renewed: other }),
+    };
   };
   const compiled = withMemoryObserver(observer, () => compileTla(text, { ...given, findModule, ...others }));
   return withTexts(compiled, {});

@@ -1,3 +1,4 @@
+import { type Combination, formatCombination } from "../engine/language/combinations.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, Counts } from "../engine/result.js";
 import { REPORT_WIDTH } from "./fill-lines.js";
@@ -17,6 +18,8 @@ export interface TestOutcome {
   /** Undefined if the spec has errors. */
   readonly model: string | undefined;
   readonly run?: string | undefined;
+  /** The values of a model with `N in …`, which has an outcome for each combination. */
+  readonly constants?: Combination | undefined;
   /** The steps of the run, as far as it goes. */
   readonly steps?: number | undefined;
   /** The line of the model or the run in the file, or of the first error. */
@@ -43,8 +46,10 @@ export interface TestOutcome {
   readonly seconds: number;
 }
 
+type TestName = Pick<TestOutcome, "file" | "model" | "run" | "constants">;
+
 /** A file, a model or a claim that was not tested. */
-export interface SkippedTest extends Pick<TestOutcome, "file" | "model" | "run" | "line" | "origin"> {
+export interface SkippedTest extends TestName, Pick<TestOutcome, "line" | "origin"> {
   readonly reason: string;
 }
 
@@ -102,17 +107,18 @@ export function formatSummary(outcomes: readonly TestOutcome[], style: Style): s
 }
 
 /** Returns the width of the longest name, for `formatOutcome`. */
-export function measureNames(names: readonly Pick<TestOutcome, "file" | "model" | "run">[]): number {
+export function measureNames(names: readonly TestName[]): number {
   return Math.max(0, ...names.map((outcome) => widthOf(formatName(outcome))));
 }
 
-function formatName(test: Pick<TestOutcome, "file" | "model" | "run">): string {
+export function formatName(test: TestName): string {
   const name = nameOf(test);
   return sanitize(test.file) + (name === undefined ? "" : ` ${sanitize(name)}`);
 }
 
-function nameOf({ model, run }: Pick<TestOutcome, "model" | "run">): string | undefined {
-  return run === undefined ? model : `run ${run}`;
+function nameOf({ model, run, constants }: TestName): string | undefined {
+  const name = run === undefined ? model : `run ${run}`;
+  return constants === undefined ? name : `${name} with ${formatCombination(constants)}`;
 }
 
 function indent(text: string): string {
@@ -121,9 +127,9 @@ function indent(text: string): string {
 
 /** Returns the document of `test --format json`, which docs/cli.md describes. It has the cases of the JUnit file. */
 export function formatTestJson(outcomes: readonly TestOutcome[], skipped: readonly SkippedTest[]): string {
-  const tests = outcomes.map(({ file, model, run, line, origin, failures, counts, steps, seconds }) => {
+  const tests = outcomes.map(({ file, model, run, constants, line, origin, failures, counts, steps, seconds }) => {
     const status = failures.length === 0 ? "passed" : "failed";
-    return { file, model, run, line, origin, status, failures, counts, steps, seconds };
+    return { file, model, run, constants, line, origin, status, failures, counts, steps, seconds };
   });
   const document = {
     format: "everystep-test",
@@ -163,9 +169,11 @@ export function isJunit(start: string): boolean {
   return /^<\?xml [^>]*>\s*<testsuites?\b/.test(start);
 }
 
-function listUndecided({ file, line, origin, model, undecided = [], unconfirmed = [] }: TestOutcome): SkippedTest[] {
+function listUndecided(outcome: TestOutcome): SkippedTest[] {
+  const { file, line, origin, model, constants, undecided = [], unconfirmed = [] } = outcome;
+  const place = { file, line, origin, ...(constants && { constants }) };
   const parts = [...undecided, ...unconfirmed.map((name) => `the proof's self-check for ${name}`)];
-  return parts.map((part) => ({ file, line, origin, model: `${model}: ${part}`, reason: `not decided: ${part}` }));
+  return parts.map((part) => ({ ...place, model: `${model}: ${part}`, reason: `not decided: ${part}` }));
 }
 
 function formatTotals(outcomes: readonly JunitCase[]): string {

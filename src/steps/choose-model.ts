@@ -12,6 +12,11 @@ export interface ModelChoice {
   readonly constants?: Readonly<Record<string, string>> | undefined;
 }
 
+export interface EachChoice extends ModelChoice {
+  /** Sets of values for further constants, as after `in` in a model. */
+  readonly each?: ModelChoice["constants"];
+}
+
 export interface Chosen {
   /** The spec with the additional constants added to the chosen model. */
   readonly spec: ast.Spec;
@@ -25,7 +30,7 @@ export interface Chosen {
  * Chooses the model of a spec. Additional constants become part of that model, so that the later phases check them like
  * any others. For a spec without models, they become a new one.
  */
-export function chooseModel(spec: ast.Spec, file: Source, choice: ModelChoice): Chosen {
+export function chooseModel(spec: ast.Spec, file: Source, choice: EachChoice): Chosen {
   const models = spec.declarations.filter((declaration) => declaration.kind === "model");
   const named = models.find((model) => model.name.text === choice.model);
   if (choice.model !== undefined && named === undefined) {
@@ -34,7 +39,7 @@ export function chooseModel(spec: ast.Spec, file: Source, choice: ModelChoice): 
     return { spec, model: undefined, source: file, diagnostics: [unknown] };
   }
   const model = named ?? models[0];
-  const values = readValues(spec, file, choice.constants ?? {});
+  const values = readValues(spec, file, choice);
   if (values.constants.length === 0) return { spec, model, source: values.source, diagnostics: values.diagnostics };
   const completed = withConstants(model, values.constants, spec);
   const others = spec.declarations.filter((declaration) => declaration !== model);
@@ -49,19 +54,21 @@ type ConstantValue = ast.ModelDeclaration["constants"][number];
 function readValues(
   spec: ast.Spec,
   file: Source,
-  constants: Readonly<Record<string, string>>,
+  { constants, each: sets }: EachChoice,
 ): Pick<Chosen, "source" | "diagnostics"> & { readonly constants: readonly ConstantValue[] } {
   const read: ConstantValue[] = [];
   const diagnostics: Diagnostic[] = [];
   let source = file;
-  for (const [name, value] of Object.entries(constants)) {
+  for (const [name, value] of Object.entries({ ...sets, ...constants })) {
+    const isEach = !Object.hasOwn(constants ?? {}, name);
     const start = source.nextStart;
     const from = start + name.length + 1;
-    source = source.withFile(new Source("--const", `${name}=${value}`));
+    source = source.withFile(new Source(isEach ? "--each" : "--const", `${name}=${value}`));
     const parsed = parseExpression(new Source(file.name, " ".repeat(from) + value), spec);
     diagnostics.push(...parsed.diagnostics.map((each) => locateDiagnostic(each, source)));
+    const span = { start, end: start + name.length };
     if (parsed.expr !== undefined)
-      read.push({ name: { text: name, span: { start, end: start + name.length } }, value: parsed.expr });
+      read.push({ name: { text: name, span }, value: parsed.expr, ...(isEach && { isEach }) });
   }
   return { constants: read, source, diagnostics };
 }

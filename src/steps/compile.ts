@@ -1,15 +1,18 @@
 import { asMisreading, type Diagnostic, inTextOrder, isError } from "../base/diagnostic.js";
 import { withinStack } from "../base/limits.js";
-import { isOverlapping, Source } from "../base/source.js";
+import { isOverlapping, Source, type Span } from "../base/source.js";
 import { locateDiagnostic } from "../base/sources/locate.js";
 import { resolvePath } from "../base/sources/paths.js";
 import type { Read } from "../base/sources/read-log.js";
 import { proofWithMemory } from "../base/whole-steps.js";
+import { expressionText } from "../engine/datum-text.js";
+import { type Combination, type EvaluateSet, listCombinations } from "../engine/language/combinations.js";
 import { gapsOfWarnings } from "../engine/remarks/gap.js";
 import { evaluateConstants, examineRefinements } from "../typed/interpreter/semantics/abstract-program.js";
 import { examineConstants } from "../typed/interpreter/semantics/program.js";
 import { errorsInRepairedSpec } from "./check-repaired-spec.js";
-import { type Chosen, chooseModel, type ModelChoice } from "./choose-model.js";
+import { type Chosen, chooseModel, type EachChoice, type ModelChoice } from "./choose-model.js";
+import { evaluateSet, locateFalseAssumption, type TypedChoice } from "./combinations.js";
 import { noClaims } from "./errors/claims.js";
 import { fixOf, withFix } from "./errors/fixes.js";
 import { partByItself } from "./errors/parts.js";
@@ -68,6 +71,10 @@ export interface Compilation {
   readonly diagnostics: readonly Diagnostic[];
   /** The file table that the spans refer to: the spec, the constants that were passed in, and imported files. */
   readonly source: Source;
+  /** Present if the model has `N in …`. `model` then has the first of these that the assumptions allow. */
+  readonly combinations?: readonly Combination[];
+  /** The assumption that is false, if that is why there is no model. */
+  readonly excludedBy?: Span | undefined;
 }
 
 /** Compiles a text to a model, with the constants of one of its models, or returns all errors in it. */
@@ -123,7 +130,11 @@ function createSourceCompiler(file: Source, read: CompileOptions["read"], origin
 }
 
 export type Compiler = (
-  options: Pick<ProofCompileOptions, "model" | "constants" | "atomicity" | "checksDeadlock" | "every">,
+  options: LowerOptions &
+    EachChoice & {
+      /** True if a model with `combinations` needs only these. */
+      readonly isListing?: boolean | undefined;
+    },
 ) => Compilation;
 
 export function compileTree(spec: Spec, file: Source, options: CompileOptions = {}): Compilation {
@@ -139,10 +150,33 @@ export function createTreeCompiler(
 ): Compiler {
   const models = spec.declarations.flatMap((each) => (each.kind === "model" ? [each.name.text] : []));
   let latest = examined;
-  return (options) => {
-    const chosen = chooseModel(spec, file, options);
+  const choose = (choice: EachChoice, values?: Combination): readonly [Chosen, Examined] => {
+    const chosen = chooseModel(spec, file, { ...choice, constants: { ...choice.constants, ...values } });
     if (latest?.spec !== chosen.spec) latest = examine(chosen, read);
-    return compileChosen(chosen, latest, models, options);
+    return [chosen, latest];
+  };
+  return (options) => {
+    const compileWith = (values?: Combination) => compileChosen(...choose(options, values), models, options);
+    const checked = checkChosen(...choose(options), models);
+    if (!("typed" in checked)) return checked;
+    const names = checked.model?.constants.flatMap(({ name, isEach }) => (isEach ? name.text : [])) ?? [];
+    if (names.length === 0) return lowerChecked(checked, models, options);
+
+    // The model has several values for these constants.
+    let { source } = checked;
+    const evaluate: EvaluateSet = (name, given, open) => {
+      const partial = checkChosen(...choose(options, given), models);
+      source = partial.source;
+      return "typed" in partial ? evaluateSet(name, open, partial) : partial;
+    };
+    const combinations = listCombinations(names, evaluate, expressionText);
+    if ("diagnostics" in combinations) return toCompilation(undefined, models, source, combinations.diagnostics);
+    if (options.isListing) return { model: undefined, models, diagnostics: [], source, combinations };
+    for (const values of combinations) {
+      const compiled = compileWith(values);
+      if (compiled.excludedBy === undefined) return { ...compiled, combinations };
+    }
+    return { ...compileWith(combinations[0]), combinations };
   };
 }
 
@@ -158,12 +192,24 @@ export function examine({ spec, source }: Chosen, read: CompileOptions["read"]):
   return { spec, resolved, typed: inferTypes(resolved.resolved) };
 }
 
+type LowerOptions = Pick<ProofCompileOptions, "atomicity" | "checksDeadlock" | "every">;
+
 export function compileChosen(
+  written: Chosen,
+  examined: Examined,
+  models: readonly string[],
+  options: LowerOptions,
+): Compilation {
+  const checked = checkChosen(written, examined, models);
+  return "typed" in checked ? lowerChecked(checked, models, options) : checked;
+}
+
+/** Returns the errors of names and types, if there are any. */
+function checkChosen(
   written: Chosen,
   { resolved, typed }: Examined,
   models: readonly string[],
-  options: Pick<ProofCompileOptions, "atomicity" | "checksDeadlock" | "every">,
-): Compilation {
+): Compilation | (Chosen & TypedChoice) {
   const { declarations } = resolved.resolved.spec;
   const chosen = { ...written, model: written.model && withInherited(written.model, declarations) };
   // Without imports, names may have been resolved without the text.
@@ -176,7 +222,12 @@ export function compileChosen(
     const bounds = boundErrors(typed.typed, chosen.model).filter(isNew);
     return toCompilation(undefined, models, source, [...withDivisionHints(errors, source.text), ...bounds]);
   }
-  const lowered = lowerChosen(typed.typed, chosen, source, options.every);
+  return { ...chosen, source, typed: typed.typed, diagnostics: found };
+}
+
+function lowerChecked(chosen: Chosen & TypedChoice, models: readonly string[], options: LowerOptions): Compilation {
+  const { typed, source, diagnostics: found } = chosen;
+  const lowered = lowerChosen(typed, chosen, source, options.every);
   const constants = lowered.model === undefined ? [] : examineConstants(lowered.model);
   const refinements = lowered.model === undefined || constants.length > 0 ? [] : examineRefinements(lowered.model);
   const steps = options.atomicity && lowered.model && !lowered.memory ? findNonAtomicSteps(lowered.model) : [];
@@ -184,17 +235,20 @@ export function compileChosen(
   const diagnostics = [
     ...found,
     ...steps,
-    ...findCommentedDivisors(typed.typed, source, (end) => constantEndingAt(end, lowered.model)),
-    ...[...typed.typed.typeOf.keys()].flatMap(findPartialModulo),
-    ...missingClaims(typed.typed),
+    ...findCommentedDivisors(typed, source, (end) => constantEndingAt(end, lowered.model)),
+    ...[...typed.typeOf.keys()].flatMap(findPartialModulo),
+    ...missingClaims(typed),
     ...lowered.diagnostics,
     ...(lowered.model ? findOrderedLoops(lowered.model, lowered.folds ?? []) : []),
     ...constants,
     ...refinements,
     ...(model ? findSwallowedInAbstracts(model) : []),
   ];
-  if (model === undefined || lowered.memory === undefined || diagnostics.some(isError))
-    return toCompilation(model, models, source, diagnostics);
+  if (model === undefined || diagnostics.some(isError)) {
+    const excludedBy = locateFalseAssumption(chosen);
+    return { ...toCompilation(model, models, source, diagnostics), ...(excludedBy && { excludedBy }) };
+  }
+  if (lowered.memory === undefined) return toCompilation(model, models, source, diagnostics);
   const split = withMemory(model, lowered.memory);
   return toCompilation(split.model, models, source, [...diagnostics, ...split.diagnostics]);
 }

@@ -10,7 +10,7 @@ import { temporaryFolder } from "../support/files.js";
 import { violations } from "../support/schema.js";
 import { SHORT_RUN_FLAGS } from "../support/short-runs.js";
 
-it.each(["check", "diagnostics", "program", "protocol"])(
+it.each(["check", "each", "diagnostics", "program", "protocol"])(
   "docs/%s.schema.json agrees with the types: `npm run schema` writes it",
   (name) => {
     const { stdout, stderr } = run(process.execPath, [...SHORT_RUN_FLAGS, "scripts/schema.mjs", name]);

@@ -1,3 +1,4 @@
+import { formatCombination } from "../../../src/engine/language/combinations.js";
 import type { Session } from "../session/session.js";
 import { Prose } from "../widgets/prose.jsx";
 
@@ -5,10 +6,13 @@ import { Prose } from "../widgets/prose.jsx";
 export function Constants({ session }: { readonly session: Session }) {
   const hint = session.shownHint.value;
   const { constants: typed } = hint?.spec ?? session.spec.value;
-  const { constants, errors } = hint?.settings ?? session.settings.value;
+  const { constants, combinations = [], errors } = hint?.settings ?? session.settings.value;
   // With an error there, the spec has no constants; those that were typed in can still be corrected.
   const listed = constants.length > 0 ? constants : Object.entries(typed).map(([name, value]) => ({ name, value }));
-  if (listed.length === 0) return null;
+  if (listed.length + combinations.length === 0) return null;
+  const isListed = ([name, value]: readonly [string, string]): boolean =>
+    typed[name] === value || listed.some((each) => each.name === name && each.value === value);
+  const current = combinations.findIndex((values) => Object.entries(values).every(isListed));
   const set = (name: string, value: string): void => {
     if (value === listed.find((each) => each.name === name)?.value) return;
     const { [name]: _, ...others } = typed;
@@ -40,6 +44,23 @@ export function Constants({ session }: { readonly session: Session }) {
           )}
         </div>
       </details>
+      {combinations.length > 0 && (
+        <label>
+          The model has several values. The result is only about{" "}
+          <select
+            onChange={({ currentTarget }) =>
+              session.configure({ constants: { ...typed, ...combinations[currentTarget.selectedIndex] } })
+            }
+          >
+            {combinations.map((values, at) => (
+              <option key={formatCombination(values)} selected={at === current}>
+                {formatCombination(values)}
+              </option>
+            ))}
+            {current < 0 && <option selected>the values above</option>}
+          </select>
+        </label>
+      )}
       {errors.map((error) => (
         <p key={error} class="error" role="alert">
           <Prose text={error} />

@@ -38,7 +38,9 @@ export async function runEditorCheck(path: string, { uri, model, root, workers }
   if (pair !== undefined && !existsSync(pair.config))
     return refuse(`save \`${basename(pair.config)}\` beside the module, with a line such as \`SPECIFICATION Spec\``);
   const chosen = pair === undefined ? { model, root } : { config: pair.config };
-  const compiled = await compileAnyFile(pair?.module ?? path, chosen, readSpec);
+  const compiled = await compileAnyFile(pair?.module ?? path, { ...chosen, isListing: true }, readSpec);
+  if (compiled.combinations !== undefined)
+    return refuse("the model has several values of a constant, so run `everystep test` in a terminal");
   if (compiled.model === undefined) return refuse(firstErrorOf(compiled));
   const interrupt = new Interrupt();
   const progress = new ProgressLine();

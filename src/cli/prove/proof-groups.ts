@@ -1,5 +1,7 @@
 import { formatCommand } from "../../base/advised-command.js";
+import { listAssignments } from "../../engine/language/combinations.js";
 import type { Outline } from "../../engine/outline.js";
+import { givenOf } from "../../node/compile-file.js";
 import { groupBy } from "../../report/plain-data.js";
 
 /** The claims that a model expects to be proved for every value of the same constants. One proof serves them all. */
@@ -14,9 +16,11 @@ export function groupProofs({ chosen }: Outline): ProofGroup[] {
 }
 
 /** `config`: the TLA+ configuration that `test` has found. It takes the place of a model. */
-export function formatProveCommand({ source, chosen }: Outline, group: ProofGroup, config?: string): string {
+export function formatProveCommand(outline: Outline, group: ProofGroup, config?: string): string {
+  const { source, chosen } = outline;
+  const given = listAssignments(givenOf(outline));
   const model = config === undefined ? [chosen?.name] : [];
-  const options = { "--model": model, "--claim": group.claims, "--every": group.every };
+  const options = { "--model": model, "--const": given, "--claim": group.claims, "--every": group.every };
   return formatCommand("prove", config ?? source.name, options);
 }
 

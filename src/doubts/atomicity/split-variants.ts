@@ -176,7 +176,9 @@ function writeModel(
 }
 
 function constantsOf(declaration: ModelDeclaration | undefined, { source }: Model): string[] {
-  return (declaration?.constants ?? []).map(({ name, value }) => `${name.text} = ${source.slice(value.span)}`);
+  return (declaration?.constants ?? []).map(
+    ({ name, value, isEach }) => `${name.text} ${isEach ? "in" : "="} ${source.slice(value.span)}`,
+  );
 }
 
 /** Returns the name of a model with just these constants and lines. It may also expect counts and lengths. */

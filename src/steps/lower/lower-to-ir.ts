@@ -59,7 +59,6 @@ export function lowerToIr(
   evaluate: EvaluateConstants,
   every?: readonly string[],
 ): Lowered {
-  const modelOf = (part: Context, text: Source): Model => lowerSpec(undefined, text, part, []);
   const context = new Context(typed, valuesOf(typed, chosen), { source, evaluate, modelOf });
   reportConstantErrors(context, () => {
     const expected = chosen?.expectations.flatMap((each) => (each.kind === "proved" ? each.every : [])) ?? [];
@@ -90,6 +89,28 @@ export function lowerToIr(
   return { model, memory, folds: context.folds, diagnostics: [...context.diagnostics, ...warnings] };
 }
 
+/** Returns a model of the constants and definitions that a context has lowered. */
+function modelOf(part: Context, source: Source): Model {
+  return lowerSpec(undefined, source, part, []);
+}
+
+/** Lowers a constant expression to the last constant of a model that has only what the expression needs. */
+export function lowerAlone(
+  expr: ast.Expr,
+  typed: TypedSpec,
+  chosen: ast.ModelDeclaration | undefined,
+  source: Source,
+  evaluate: EvaluateConstants,
+): Lowered {
+  const context = new Context(typed, valuesOf(typed, chosen), { source, evaluate, modelOf });
+  const model = reportConstantErrors(context, () => {
+    const value = lowerValue(expr, context);
+    context.constants.push({ name: "", type: value.type, value, inTypes: false, span: expr.span });
+    return modelOf(context, source);
+  });
+  return { model, diagnostics: context.diagnostics };
+}
+
 /** A definition of a condition is a hint for the search for lemmas, even if nothing uses it. */
 function lowerUnusedConditions(context: Context): void {
   const { signature, resolved } = context.typed;
@@ -113,9 +134,9 @@ export function valuesOf(
   chosen: ast.ModelDeclaration | undefined,
 ): Map<ast.ConstDeclaration, ast.Expr> {
   const values = new Map<ast.ConstDeclaration, ast.Expr>();
-  for (const { name, value } of chosen?.constants ?? []) {
+  for (const { name, value, isEach } of chosen?.constants ?? []) {
     const symbol = typed.resolved.globals.get(name.text);
-    if (symbol?.kind === "const") values.set(symbol.declaration, value);
+    if (symbol?.kind === "const" && !isEach) values.set(symbol.declaration, value);
   }
   return values;
 }

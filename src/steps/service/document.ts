@@ -1,6 +1,7 @@
 import { type Diagnostic, inTextOrder, isError } from "../../base/diagnostic.js";
 import { Source } from "../../base/source.js";
 import { isAbsolutePath } from "../../base/sources/paths.js";
+import { storedReader } from "../../base/sources/read-log.js";
 import { errorsInRepairedSpec } from "../check-repaired-spec.js";
 import { type Compilation, type Compiler, createTreeCompiler } from "../compile.js";
 import type { Read } from "../names/refinement.js";
@@ -143,7 +144,8 @@ export class Analysis {
     const { source } = this;
     if (diagnostics.length === 0) {
       const examined = { spec: this.whole, resolved: this.compiled.resolving, typed: this.compiled.typing };
-      this.#compiler = createTreeCompiler(this.whole, this.table, undefined, examined);
+      const read = storedReader(examined.resolved.resolved.files);
+      this.#compiler = createTreeCompiler(this.whole, this.table, read, examined);
       return this.#compiler({ model: this.chosenModel });
     }
     const text = repaired && { ...tracedText(source.text), broken: repaired };

@@ -72,7 +72,7 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["pending", "`pending e`: a call that returns e is abandoned. It takes effect at most once, at any later time."],
   ["pending max, within pending", "`pending max n` bounds the search to n abandoned calls. The default is 3."],
   ["from", "`from` names the mailbox of a `receive`, the file of a `refines`, or the single copy of a `linearizable`."],
-  ["model", "`model m with N = 3 { … }` chooses constants, and states the expected result."],
+  ["model", "`model m with N = 3 { … }` chooses constants, and states the expected result. `N in 2..4` tries each."],
   ["like", "`model b like a` takes over the constants, `holds`, `fails` and settings of a, but none of its counts."],
   ["run", "`run r in model m { … }` writes down a behaviour, step by step. `everystep test` checks that it fits."],
   ["expect", "`expect p`: p is true in all states that fit the lines above."],

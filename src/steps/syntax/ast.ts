@@ -297,7 +297,8 @@ export interface ModelDeclaration extends Declared {
   readonly name: Name;
   /** The name after `like`. The other members have only what this model writes: see inheritance.ts. */
   readonly base?: Name;
-  readonly constants: readonly { readonly name: Name; readonly value: Expr }[];
+  /** With `isEach`, as in `N in 2..4`, `value` is the set of the values. */
+  readonly constants: readonly { readonly name: Name; readonly value: Expr; readonly isEach?: true }[];
   readonly expectations: readonly Expectation[];
   readonly comparison?: Comparison | undefined;
   /** Never empty. */

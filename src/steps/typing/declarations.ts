@@ -1,3 +1,5 @@
+import { shortText } from "../errors/quote-expression.js";
+import { mismatch } from "../errors/types.js";
 import type { DefinitionSymbol, MacroSymbol, ProcedureSymbol, ProcessSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { memoryBoundsOf } from "../syntax/memory.js";
@@ -17,7 +19,7 @@ import { inferRefines } from "./refinement.js";
 import { inferBlock, inferTemplate } from "./statements.js";
 import { declareType, inferAnnotation, requireFiniteKeys } from "./type-annotations.js";
 import type { Signature, Type, TypeVariable } from "./typed-spec.js";
-import { BOOL, ERROR_TYPE, INT, setOf } from "./unify.js";
+import { BOOL, ERROR_TYPE, INT, isNumeric, setOf } from "./unify.js";
 
 export function declareState(t: Inference): void {
   for (const d of t.resolved.order) if (d.kind === "type") declareType(t, d);
@@ -105,11 +107,7 @@ export function inferDeclaration(t: Inference, d: ast.Declaration): void {
       inferRefines(t, d);
       return;
     case "model":
-      for (const { name, value } of d.constants) {
-        const symbol = t.symbol(name);
-        const type = symbol?.kind === "const" ? inferConstant(t, symbol.declaration) : undefined;
-        checkDeclared(t, value, type, (is) => `\`${name.text}\` is ${is}`);
-      }
+      for (const constant of d.constants) inferModelConstant(t, constant);
       for (const bound of memoryBoundsOf(d)) check(t, bound, INT, "a bound needs an int");
       if (!t.hasDisplay) return;
       if (d.comparison?.view !== undefined) infer(t, d.comparison.view);
@@ -119,6 +117,18 @@ export function inferDeclaration(t: Inference, d: ast.Declaration): void {
       for (const { template } of d.steps.flatMap(({ clauses }) => clauses)) t.labelTemplates.push(template);
       return;
   }
+}
+
+function inferModelConstant(t: Inference, { name, value, isEach }: ast.ModelDeclaration["constants"][number]): void {
+  const symbol = t.symbol(name);
+  const type = symbol?.kind === "const" ? inferConstant(t, symbol.declaration) : undefined;
+  const isSet = value.kind === "set" || (value.kind === "binary" && value.operator === "..");
+  if (isEach) checkDeclared(t, value, type && setOf(type), (is) => `the values of \`${name.text}\` are ${is}`);
+  else if (isSet && type !== undefined && isNumeric(t.types.prune(type))) {
+    const set = shortText(value) ?? "…";
+    const hint = `to check each value, use \`--each '${name.text}=${set}'\`, or \`${name.text} in ${set}\` in a model`;
+    t.report(mismatch(value, t.describe.value(infer(t, value)), `\`${name.text}\` is an int`, hint));
+  } else checkDeclared(t, value, type, (is) => `\`${name.text}\` is ${is}`);
 }
 
 function inferInitial(t: Inference, d: ast.VarDeclaration): void {

@@ -311,7 +311,7 @@ function isArithmetic(operator: ast.BinaryOperator): boolean {
 function valuesOf(t: Inference, constant: ast.ConstDeclaration): readonly ast.Expr[] {
   const chosen = t.resolved.spec.declarations.flatMap((declaration) =>
     declaration.kind === "model"
-      ? declaration.constants.filter((c) => c.name.text === constant.name.text).map((c) => c.value)
+      ? declaration.constants.filter((c) => c.name.text === constant.name.text && !c.isEach).map((c) => c.value)
       : [],
   );
   return [constant.value, ...chosen];

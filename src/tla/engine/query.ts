@@ -65,7 +65,7 @@ export function compileAlias(machine: Machine): (state: State, after?: State) =>
   };
 }
 
-export function datumCode({ evaluator, heap }: Machine, term: Term): () => Datum {
+export function datumCode({ evaluator, heap }: Pick<Machine, "evaluator" | "heap">, term: Term): () => Datum {
   const code = evaluator.value(term);
   return () => {
     try {

@@ -178,8 +178,10 @@ function provedNameOf(claim: Node): Name {
   return claim.child(0).ctorName === "NoDeadlock" ? { text: NO_DEADLOCK, span: spanOf(claim) } : nameOf(claim);
 }
 
-function modelConstantOf(constant: Node): ModelDeclaration["constants"][number] {
-  return { name: nameOf(constant.child(0)), value: exprOf(constant.child(2)) };
+function modelConstantOf(values: Node): ModelDeclaration["constants"][number] {
+  const form = values.child(0);
+  const constant = { name: nameOf(form.child(0)), value: exprOf(form.child(2)) };
+  return form.ctorName === "ModelSet" ? { ...constant, isEach: true } : constant;
 }
 
 export const declarations: EverystepActionDict<Declaration> = {

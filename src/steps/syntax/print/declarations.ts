@@ -209,7 +209,7 @@ function modelDoc(model: ModelDeclaration, ctx: PrintContext): Doc {
     const items = constants.map((constant) => ({ ...constant, span: constant.name.span }));
     head.push(
       " with ",
-      commaSeparated(items, ctx, (item) => [`${item.name.text} = `, exprDoc(item.value, ctx)]),
+      commaSeparated(items, ctx, (item) => [item.name.text, item.isEach ? " in " : " = ", exprDoc(item.value, ctx)]),
     );
   }
   const open = constants.at(-1)?.value.span.end ?? (base ?? name).span.end;

@@ -1,0 +1,191 @@
+import { formatCommand } from "../../base/advised-command.js";
+import { formatBounds } from "../../base/bounds.js";
+import { isError } from "../../base/diagnostic.js";
+import { present } from "../../base/present.js";
+import { mix } from "../../engine/draws.js";
+import {
+  allExcluded,
+  type Combination,
+  combinationError,
+  listAssignments,
+} from "../../engine/language/combinations.js";
+import type { CheckResult } from "../../engine/result.js";
+import { describeExclusion, inputsOf } from "../../node/compile-file.js";
+import { FileCheck } from "../../node/file-check.js";
+import { refuseOutput, SAVED_RUN } from "../../node/outputs.js";
+import { toDiagnosticJson } from "../../report/diagnostics.js";
+import type { CombinationJson, EachDocument } from "../../report/formats/each-json.js";
+import { formatJson } from "../../report/formats/json.js";
+import { joinBlocks } from "../../report/phrases.js";
+import { sanitize, widthOf } from "../../report/printable-text.js";
+import { type Warning, withoutAccepted } from "../../report/remarks/of-warnings.js";
+import { strictStatusOfCheck } from "../../report/strict.js";
+import { formatCombinationLine, formatOtherVerdicts, nameOf } from "../../report/verdict/combinations.js";
+import {
+  type CheckCommand,
+  host,
+  isProgressShown,
+  report,
+  runOf,
+  type SearchedSpec,
+  type SeveralChecks,
+  saveChecked,
+  seedOf,
+} from "../check.js";
+import { onPrint, printDiagnostics } from "../compile-file.js";
+import { type ExitStatus, status } from "../exit-status.js";
+import { acceptColumns } from "../figures.js";
+import { ProgressLine } from "../progress.js";
+import { Interrupt } from "../supervisor/interrupt.js";
+import { supervisor } from "../supervisor/supervision.js";
+import { styleFor, writeError, writeOut } from "../terminal.js";
+import { type Outcome, type Row, type Turn, takeTurns } from "./turns.js";
+
+/*
+ * `everystep check lock.steps --each N=1..4`, and the check of a model with `N in 1..4`. It checks each combination as
+ * `--const N=…` would, prints a line for it, and then the whole report of the first failure.
+ */
+
+interface CheckOutcome extends Outcome, Omit<CombinationJson, "constants" | "status" | "seconds"> {
+  readonly result?: CheckResult;
+  readonly warnings?: readonly Warning[];
+  /** True if the result is that of the algorithm of a PlusCal file. */
+  readonly isRenewed?: boolean;
+}
+
+const OF_ONE_SEARCH = ["checkpoint", "profile", "cluster", "store", "machines", "partitions"] as const;
+const WORST_FIRST = ["error", "fails", "incomplete", "not checked"] as const;
+
+export async function checkEach({ file, combinations }: SeveralChecks, command: CheckCommand): Promise<ExitStatus> {
+  const option = OF_ONE_SEARCH.find((name) => command[name] !== undefined);
+  if (option !== undefined)
+    throw combinationError(`\`--${option}\` is for one search, not for several values`, "choose one with `--const`");
+
+  // The turns, with a line for each combination.
+  const isText = command.format === "text";
+  const [print, style] = [isText ? writeOut : writeError, styleFor(isText ? process.stdout : process.stderr)];
+  const column = Math.max(...combinations.map((values) => widthOf(nameOf(values))));
+  const printRow = (row: Row<CheckOutcome>): void => print(`${formatCombinationLine(flatten(row), column, style)}\n`);
+  const interrupt = new Interrupt();
+  const checks = new Checks(file, command, interrupt.signal);
+  const { time: seconds, hunt: isHunt, continue: mayContinue } = command;
+  const policy = { seconds, isHunt, mayContinue, signal: interrupt.signal };
+  const taking = takeTurns(combinations, policy, (turn) => checks.take(turn), printRow);
+  const rows = await taking.finally(() => interrupt.release());
+  const all = rows.map(flatten);
+  if (all.every((each) => each.status === "skipped")) throw allExcluded();
+  const worst = WORST_FIRST.find((name) => all.some((each) => each.status === name)) ?? "holds";
+  const verdict = worst === "not checked" ? "incomplete" : worst;
+
+  // The report of the first failure, or the document.
+  const failed = rows.find(({ outcome }) => outcome?.status === "fails");
+  const searched = failed && (await checks.recall(failed));
+  let ofReport: ExitStatus | undefined;
+  if (command.format === "json") {
+    const listed = all.map(({ result, warnings, isOutOfTime, isRenewed, ...json }) => json);
+    const head = { format: "everystep-each", version: 1, file, status: verdict } as const;
+    const document: EachDocument = { ...head, seed: isHunt ? seedOf(command) : undefined, combinations: listed };
+    writeOut(`${JSON.stringify(document, undefined, 2)}\n`);
+    if (searched !== undefined) await saveChecked(searched, command);
+  } else if (searched !== undefined) {
+    print("\n");
+    ofReport = await report(searched.check, searched, { ...command, ...searched.check.settings });
+  }
+
+  // What the lines leave out, and the command of the failure.
+  const closing = failed === undefined || mayContinue ? formatOtherVerdicts(all, style) : [];
+  if (failed === undefined) closing.push(describeScope(command));
+  else closing.push(`To repeat it: ${sanitize(present(failed.outcome?.command))}`);
+  print(`\n${joinBlocks([closing])}`);
+  if (failed === undefined && (command.out !== undefined || (!isText && command.format !== "json")))
+    writeError("No combination fails, so there is no trace to show or save.\n");
+  return verdict === "error" || ofReport === status.wrong ? status.wrong : status[verdict];
+}
+
+function flatten({ values, outcome, seconds }: Row<CheckOutcome>) {
+  return { constants: values, ...outcome, status: outcome?.status ?? ("not checked" as const), seconds };
+}
+
+function describeScope(command: CheckCommand): string {
+  if (!command.hunt) return "That says nothing about other values.";
+  return `The hunt had --seed ${seedOf(command)}. No find means nothing: a hunt skips states, and checks no liveness.`;
+}
+
+/** Compiles and searches single combinations. */
+class Checks {
+  readonly #printed = new Set<string>();
+
+  constructor(
+    private readonly file: string,
+    private readonly command: CheckCommand,
+    private readonly signal: AbortSignal,
+  ) {}
+
+  async take({ values, turns, beginSearch }: Turn): Promise<CheckOutcome> {
+    const { command, signal } = this;
+    // A hunt starts anew in each turn, so the same seed would repeat its work.
+    const first = seedOf(command);
+    const seed = command.hunt && turns > 0 ? mix(present(first), turns) >>> 0 : first;
+    const check = await this.#open(values, seed);
+    const compiled = await check.compile();
+    const { model, diagnostics, source } = compiled;
+    const assumption = describeExclusion(compiled);
+    if (assumption !== undefined) return { status: "skipped", assumption };
+    printDiagnostics({ source, diagnostics: diagnostics.filter(({ message }) => this.#isNew(message)) }, "text");
+    const again = this.#formatCommand(check);
+    if (model === undefined || !acceptColumns(model, command)) {
+      const errors = diagnostics.filter(isError).map((each) => toDiagnosticJson(each, source));
+      return { status: "error", diagnostics: errors, command: again };
+    }
+    if (command.out !== undefined) refuseOutput(command.out, SAVED_RUN, inputsOf(compiled));
+
+    await check.reclaim();
+    const line = new ProgressLine(!isProgressShown(command), `${nameOf(values)}: `);
+    const session = { seconds: beginSearch(), signal, supervisor, onProgress: line.show.bind(line) };
+    const { result, compilation } = await check.search(compiled, session).finally(() => line.clear());
+    const warnings = withoutAccepted(diagnostics, command.pluscal);
+    const verdict = command.strict ? strictStatusOfCheck(result, warnings) : result.status;
+    const { result: shown } = await runOf({ result, compilation });
+    const json = command.format === "json" ? formatJson(shown, compilation.source, undefined, warnings) : undefined;
+    const [isOutOfTime, isRenewed] = [result.cut?.kind === "time", compilation !== compiled];
+    const document = json && JSON.parse(json);
+    const found = { result: shown, warnings: warnings.map(({ code, message }) => ({ code, message })) };
+    return { status: verdict, ...found, isOutOfTime, isRenewed, check: document, command: again };
+  }
+
+  /** Compiles a combination again for its report, because a row has only plain data. */
+  async recall({ values, outcome }: Row<CheckOutcome>): Promise<SearchedSpec & { readonly check: FileCheck }> {
+    const check = await this.#open(values, undefined);
+    const compiled = await check.compile();
+    const compilation = (outcome?.isRenewed && compiled.renewed?.compilation) || compiled;
+    return { check, compiled, compilation, result: present(outcome?.result) };
+  }
+
+  #open(values: Combination, seed: number | undefined): Promise<FileCheck> {
+    const { command } = this;
+    const own = { constants: { ...command.constants, ...values }, each: undefined, seed, onPrint };
+    const onNotice = (text: string): void => void (this.#isNew(text) && host.onNotice(text));
+    // A hunt in one combination ends at its find.
+    const settings = { ...command, ...own, continue: command.continue && !command.hunt };
+    return FileCheck.open(this.file, settings, { ...host, onNotice });
+  }
+
+  /** Most warnings and notices are the same for all combinations. */
+  #isNew(text: string): boolean {
+    return this.#printed.size < this.#printed.add(text).size;
+  }
+
+  #formatCommand({ settings }: FileCheck): string {
+    const { constants = {}, hunt = false, seed, bounded = false, maxStates, maxDepth, why = false } = settings;
+    return formatCommand("check", this.file, {
+      "--const": listAssignments(constants),
+      "--hunt": hunt,
+      "--seed": [seed?.toString()],
+      "--bounded": typeof bounded === "object" ? [formatBounds(bounded)] : bounded,
+      "--max-states": [maxStates?.toString()],
+      "--max-depth": [maxDepth?.toString()],
+      "--continue": settings.continue === true,
+      "--why": why,
+    });
+  }
+}

@@ -1,0 +1,89 @@
+import { type Combination, formatCombination } from "../../engine/language/combinations.js";
+import type { CheckResult } from "../../engine/result.js";
+import { formatClaimName, formatFailure, inOrderOfTraces } from "../claims.js";
+import type { CombinationJson } from "../formats/each-json.js";
+import { formatWhen } from "../loop-fairness.js";
+import { formatDuration, joinWords, pluralize } from "../phrases.js";
+import { groupBy } from "../plain-data.js";
+import { padToWidth, sanitize } from "../printable-text.js";
+import type { Warning } from "../remarks/of-warnings.js";
+import { formatAssumedLines, listAssumptionLines } from "../remarks/placement.js";
+import { shownCountsOf } from "../remarks/renumbering.js";
+import { listFaults } from "../runtime-errors.js";
+import { strictStatusOfCheck } from "../strict.js";
+import type { Style } from "../style.js";
+import { formatHeadline } from "./headline.js";
+
+/*
+ * The lines about several values of constants:
+ *
+ *     N = 1   – skipped: `assume N >= 2` is false
+ *     N = 2   ✓ holds          885 states
+ *     N = 3   ✗ Served fails after 14 steps
+ *     N = 4   – not checked
+ */
+
+export interface CheckedCombination extends Omit<CombinationJson, "check"> {
+  readonly result?: CheckResult | undefined;
+  readonly warnings?: readonly Warning[] | undefined;
+}
+
+/** The width of a verdict with its count. */
+const VERDICT_WIDTH = 25;
+/** Further combinations with the same verdict are only counted. */
+const MAX_NAMED = 4;
+
+/** `column`: the width of the longest name. */
+export function formatCombinationLine(checked: CheckedCombination, column: number, style: Style): string {
+  const marks = {
+    holds: style.good("✓"),
+    fails: style.bad("✗"),
+    error: style.bad("✗"),
+    incomplete: style.caution("?"),
+  };
+  const { constants, status } = checked;
+  const mark = status === "skipped" || status === "not checked" ? style.faint("–") : marks[status];
+  return `${padToWidth(nameOf(constants), column)}   ${mark} ${describeOutcome(checked)}`;
+}
+
+export function nameOf(constants: Combination): string {
+  return sanitize(formatCombination(constants));
+}
+
+function describeOutcome({ status, assumption, diagnostics, result, warnings = [], seconds }: CheckedCombination) {
+  const reason = assumption ?? diagnostics?.[0]?.message;
+  if (result === undefined) return reason === undefined ? status : `${status}: ${sanitize(reason)}`;
+  if (result.status === "fails") return describeFailures(result);
+  if (result.isHunt) return result.cut ? `no find in ${formatDuration(seconds)}` : "no find, and nothing left to try";
+  const within = [...new Set(result.claims.flatMap((claim) => claim.within))].map(sanitize);
+  const scope = within.length === 0 ? "" : ` within ${joinWords(within)}`;
+  const doubt = strictStatusOfCheck(result, warnings) === "fails" ? ", in doubt" : "";
+  const verdict = result.status === "holds" ? `holds${scope}${doubt}` : "undecided";
+  return `${verdict} ${pluralize(shownCountsOf(result).states, "state").padStart(VERDICT_WIDTH - verdict.length - 1)}`;
+}
+
+function describeFailures(result: CheckResult): string {
+  const claims = inOrderOfTraces(result).filter(({ status }) => status === "fails");
+  return [
+    ...claims.map((claim) =>
+      claim.kind === "deadlock" && claim.trace
+        ? `deadlock ${formatWhen(claim.trace)}`
+        : `${formatClaimName(claim)} ${formatFailure(claim)}`,
+    ),
+    ...listFaults(result.faults),
+  ].join("; ");
+}
+
+/** Returns the whole verdicts of those that do not fail, each once, with the combinations that have it. */
+export function formatOtherVerdicts(all: readonly CheckedCombination[], style: Style): string[] {
+  const verdicts = all.flatMap(({ constants, status, result, warnings }) => {
+    if (result === undefined || status === "fails" || result.isHunt) return [];
+    const lines = [formatHeadline(result, style, { warnings }), ...formatAssumedLines(result)];
+    return [{ name: nameOf(constants), lines: [...lines, ...listAssumptionLines(result)] }];
+  });
+  return [...groupBy(verdicts, ({ lines }) => lines.join()).values()].flatMap((group) => {
+    const more = group.length > MAX_NAMED ? [`${group.length - MAX_NAMED} more`] : [];
+    const names = [...group.slice(0, MAX_NAMED).map(({ name }) => name), ...more];
+    return [`For ${names.join("; ")}:`, ...group[0].lines.map((line) => `  ${line}`)];
+  });
+}

@@ -1,0 +1,52 @@
+import { isError } from "../base/diagnostic.js";
+import { present } from "../base/present.js";
+import { Source } from "../base/source.js";
+import { locateDiagnostic } from "../base/sources/locate.js";
+import { type Combination, combinationError, listCombinations, type Refused } from "../engine/language/combinations.js";
+import { notationOf } from "../engine/notation.js";
+import { catchFault } from "../engine/transition-system.js";
+import { constantHooks } from "./engine/orbits.js";
+import { datumCode } from "./engine/query.js";
+import { Evaluator, reachedFrom } from "./evaluate/index.js";
+import { type LoadOptions, loadSpec } from "./modules/index.js";
+import { Heap } from "./values/index.js";
+
+/*
+ * Lists the combinations of `--each` for a module. To evaluate the set in `--each N=1..4`, it loads the module as with
+ * `--const N=1..4`, and reads `N`. It evaluates no assumption.
+ */
+
+/** `sets`: the text of a set for each constant. Each diagnostic has its source. */
+export function listTlaCombinations(options: LoadOptions, sets: Combination): readonly Combination[] | Refused {
+  return listCombinations(
+    Object.keys(sets),
+    (name, given, open) => evaluateSet(name, open, { ...options, constants: { ...options.constants, ...given } }, sets),
+    notationOf("tla").text,
+  );
+}
+
+function evaluateSet(name: string, open: readonly string[], options: LoadOptions, sets: Combination) {
+  // `F=F` makes a model value, which stands in for the value of F.
+  const standIns = Object.fromEntries(open.map((each) => [each, each]));
+  const constants = { ...options.constants, ...standIns, [name]: present(sets[name]) };
+  const { spec, source, diagnostics } = loadSpec({ ...options, constants });
+  if (spec === undefined) {
+    const errors = diagnostics.filter(isError).map((each) => ({ source, ...locateDiagnostic(each, source) }));
+    const own = new Source("--each", `${name}=${sets[name]}`);
+    return { diagnostics: errors.map((each) => (each.source?.text === own.text ? { ...each, source: own } : each)) };
+  }
+
+  const target = present(spec.names.get(name));
+  const call = { kind: "call", target, args: [], span: target.span } as const;
+  const others = open.filter((each) => each !== name).map((each) => spec.names.get(each));
+  if ([...reachedFrom([call])].some((expr) => expr.kind === "call" && others.includes(expr.target))) return undefined;
+
+  const heap = Heap.create(spec.order);
+  const evaluator = new Evaluator(spec, heap, { hooks: constantHooks });
+  return catchFault(
+    () => ({ value: datumCode({ evaluator, heap }, evaluator.term(call))() }),
+    ({ message }) => ({
+      diagnostics: [combinationError(`\`${sets[name]}\` gives \`${name}\` no values: ${message}`).diagnostic],
+    }),
+  );
+}
