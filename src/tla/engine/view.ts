@@ -141,9 +141,14 @@ function compileCommutingView(machine: Machine, orbits: Orbits | undefined): Vie
   return { keyOf, isEvaluated: places.includes(-1) };
 }
 
+/** A part of a view: the index of a variable, or another term. */
+export type Leaf = number | Term;
+
 /** Returns the parts of a view that are no tuples. Two views are equal just if all these parts are. */
-export function leavesOf(evaluator: Evaluator, view: Named): readonly Term[] {
-  return split(evaluator, evaluator.term(view.expr)).leaves.map(({ term }) => term);
+export function leavesOf(evaluator: Evaluator, view: Named): readonly Leaf[] {
+  return split(evaluator, evaluator.term(view.expr)).leaves.map(({ term, variable }) =>
+    variable < 0 ? term : variable,
+  );
 }
 
 /** Takes nested tuples apart. `variable` is the index of the variable that a leaf is, or -1. */

@@ -2,7 +2,7 @@ import { afterEach, describe, expect, test, vi } from "vitest";
 import type { CheckOptions } from "../../../src/check/options.js";
 import type { CompileTlaOptions } from "../../../src/languages/tla/index.js";
 import type { Unit } from "../../../src/tla/lower/interned/frame.js";
-import { StateKeys } from "../../../src/tla/lower/interned/keys.js";
+import { KEY_WORDS, StateKeys } from "../../../src/tla/lower/interned/keys.js";
 import { inTurn, load, same, store, type Word, when } from "../../../src/tla/lower/interned/runtime/words.js";
 import { comparable, modelOf, RULES_OF_TLC, statuses } from "../../tla/packed/modules.js";
 import { modelOf as modelOfFiles } from "../../tla/random/compare-lowered.js";
@@ -26,6 +26,8 @@ const BODY = String.raw`CONSTANT P VARIABLES n, turn, last
   Inexact == n
   Computed == <<[p \in P |-> n[p] % 3], turn, Cardinality(last)>>
   Named == <<n[First], turn>>
+  Late == <<last, turn>>
+  Empty == <<>>
   Partial == <<n, 6 \div (IF \A p \in P : n[p] = 3 THEN 0 ELSE 1)>>
   PartialAtOnce == <<n, 6 \div turn>>
   Large == <<n, turn * 1000 - 1073741000 - 1000>>
@@ -57,6 +59,8 @@ describe.each(RULES)("by the rules of %s", (_, rules) => {
     "VIEW Inexact INVARIANT NotAll",
     "VIEW Computed CONSTRAINT Small",
     "VIEW Named",
+    "VIEW Late CONSTRAINT Small",
+    "VIEW Empty ACTION_CONSTRAINT Slow",
     "VIEW Inexact SYMMETRY Perms CONSTRAINT Small ACTION_CONSTRAINT Slow",
     "VIEW Computed SYMMETRY Perms INVARIANT NotAll",
     "SYMMETRY Perms CONSTRAINT Small ACTION_CONSTRAINT Slow",
@@ -85,19 +89,19 @@ describe("a wrong key", () => {
   /** `spoil` gets the addresses of the key and of the variables. */
   function plant(spoil: (key: number, variables: number) => Word): void {
     vi.spyOn(StateKeys.prototype, "write").mockImplementation(function (this: StateKeys, unit: Unit, address: number) {
-      return inTurn(write.call(this, unit, address), spoil(address - 4 * this.words, address));
+      return inTurn(write.call(this, unit, address), spoil(address - 4 * KEY_WORDS, address));
     });
   }
   const [ZERO, ONE] = [1, 3];
 
   test.each([
-    ["lacks a leaf", "VIEW Computed", (key: number) => store(key + 8, ZERO)],
+    ["lacks a leaf", "VIEW Computed", (key: number) => store(key + 4, ZERO)],
     [
       "lacks a leaf in some states",
       "VIEW Computed",
       (key: number, variables: number) => when(same(load(variables + 4), ONE), store(key, ZERO)),
     ],
-    ["has a hidden variable", "VIEW Inexact", (key: number, variables: number) => store(key + 4, load(variables + 8))],
+    ["has a hidden variable", "VIEW Inexact", (key: number, variables: number) => store(key, load(variables + 8))],
     ["is not the least image", "SYMMETRY Perms", (key: number, variables: number) => store(key, load(variables))],
     [
       "is the view of a state outside",

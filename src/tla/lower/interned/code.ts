@@ -22,7 +22,7 @@ import { ALWAYS, Writer } from "../terms/index.js";
 import { action, enabled, type Goal, isSolved, marking, successors } from "./actions.js";
 import { decode, describeWord, resolved } from "./constants.js";
 import { Frame, type Translation, Unit } from "./frame.js";
-import type { StateKeys } from "./keys.js";
+import { KEY_WORDS, type StateKeys } from "./keys.js";
 import { depth } from "./procedures.js";
 import { FAILED, fail, halt, STOPPED, smallInteger, top } from "./runtime/nodes.js";
 import {
@@ -73,8 +73,8 @@ export function internedCode(spec: InternedSpec, claims: readonly number[], met:
   const { machine, initial, orbits, keys, isDrawn = false, poll } = spec;
   const { evaluator, instances } = machine;
   const variables = machine.spec.variables.length;
-  const first = keys?.words ?? 0;
-  const length = first + (keys?.rest ?? variables + Math.min(1, machine.spec.actionConstraints.length));
+  const first = keys === undefined ? 0 : KEY_WORDS;
+  const length = keys?.words ?? variables + Math.min(1, machine.spec.actionConstraints.length);
   const writer = new Writer(span);
   const truths = new Map<Expr, (frame: Frame) => Word>();
   const standingFor = (truth: (frame: Frame) => Word): Expr => {
@@ -93,9 +93,9 @@ export function internedCode(spec: InternedSpec, claims: readonly number[], met:
     isKeptBy: (at: number) => standingFor(({ now }) => differs(load(now + 4 * variables), smallInteger(at + 1))),
   };
   const unkeyed = typedSpecOf(parts, claims, met);
-  // Walks store no states, so chunks would only cost.
-  const layout = isDrawn ? { ...unkeyed.layout, chunks: [], packed: length } : unkeyed.layout;
-  const typed = { ...unkeyed, layout: keys?.inLayout(layout) ?? layout, isKeyed: keys !== undefined };
+  // Walks store no states, and the chunks of a state with a known key would stay in the heap.
+  const layout = isDrawn || keys ? { ...unkeyed.layout, chunks: [], packed: length } : unkeyed.layout;
+  const typed = { ...unkeyed, layout, isKeyed: keys !== undefined };
   const context = evaluator.plainContext();
   const translation: Translation = {
     context,
@@ -205,7 +205,7 @@ function writeEnd({ machine: { spec, evaluator }, keys }: InternedSpec, frame: F
 
 function storageOfWords({ machine: { heap, spec }, program, layout }: TypedSpec, keys?: StateKeys): StateStorage {
   const storage = storageOf(program, layout);
-  const places = spec.variables.map((_, at) => (keys?.words ?? 0) + at);
+  const places = spec.variables.map((_, at) => (keys === undefined ? at : KEY_WORDS + at));
   const tokens = [...heap.ranks.keys()];
   return {
     ...storage,

@@ -1,120 +1,123 @@
 import { MIN_KEYED_WORDS } from "../../../engine/abi/abi.js";
 import type { Nodes } from "../../../engine/abi/stored-layout.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
-import type { Layout } from "../../../typed/compiler/layout/state-layout.js";
 import type { Machine } from "../../engine/machine.js";
 import type { Orbits } from "../../engine/orbits.js";
-import { leavesOf, mayListViews } from "../../engine/view.js";
-import type { Term } from "../../evaluate/index.js";
-import { fromInteger, tupleOf, UNSET, type Value } from "../../values/index.js";
+import { type Leaf, leavesOf, mayListViews } from "../../engine/view.js";
+import { sortedSetOf, tupleOf, type Value } from "../../values/index.js";
 import { decode } from "./constants.js";
 import { Frame, type Unit } from "./frame.js";
 import { tupleOf as tupleOfWords } from "./runtime/functions.js";
-import { atomOf, halt } from "./runtime/nodes.js";
+import { halt } from "./runtime/nodes.js";
 import { all, either, inTurn, load, not, SKIP, same, store, type Word, when } from "./runtime/words.js";
 import { toLeastImage } from "./symmetry.js";
 
 /*
  * The keys of engine/identity.ts, in interned code. Two states have equal keys here just if they have equal keys in the
- * evaluator. A key is the first words of a state: the leaves of its view, or their least image. With the variables
- * `x, y, z, log` and `VIEW <<x, <<y, z % 2>>>>`:
+ * evaluator. A key is the two words before the variables. They hold the leaves of the view, or their least image. With
+ * the variables `sent, x, y, log` and `VIEW <<sent, <<x, y % 2>>>>`:
  *
- *   inside the constraints    x       y                           z % 2     x  y  z  log
- *   outside                   FILLER  <<x, y, z, log, dropped>>   FILLER    x  y  z  log
+ *   inside the constraints    <<-1, x, y % 2>>     sent
+ *   outside                   <<dropped, x, y>>    <<sent, log>>
  *
- * Each half of a key is a chunk, so the first 64 bits of a packed state identify it. Checkpoints hold this form.
+ * Variables that are empty at first, such as a set of messages, come last. They take the most values, so the first word
+ * recurs, and the others mostly select the least image before these are hashed. Checkpoints hold this form.
  */
 
-const CHUNKS = 2;
-/** Differs from all values. */
-const FILLER = atomOf(7, 1 << 25);
-/** The word of the integer 0. */
+export const KEY_WORDS = 2;
+/** The integers -1 and 0, as words and as values. */
+const INSIDE = -1;
 const ZERO = 1;
 
+/** The leaves of a key. Those from `cut` on are in its second word. */
+interface Form {
+  readonly leaves: readonly Leaf[];
+  readonly cut: number;
+}
+
 export class StateKeys {
+  /** The words of a state. Zeros fill it up to the least size. */
   readonly words: number;
-  /** The words that follow a key: the variables, `Identity.dropped`, and zeros up to the least size. */
-  readonly rest: number;
   readonly #machine: Machine;
   readonly #orbits: Orbits | undefined;
-  /** Undefined without a `VIEW`. */
-  readonly #leaves: readonly Term[] | undefined;
+  readonly #inside: Form;
+  readonly #outside: Form;
 
-  /** @param orbits defined if a key stands for its orbit */
-  constructor(machine: Machine, orbits: Orbits | undefined) {
-    const { view, variables, actionConstraints } = machine.spec;
+  /**
+   * @param orbits defined if a key stands for its orbit
+   * @param initial starts with the values of the first initial state
+   */
+  constructor(machine: Machine, orbits: Orbits | undefined, initial: Int32Array) {
+    const { heap, evaluator, spec } = machine;
+    const { view, variables, actionConstraints } = spec;
     if (orbits !== undefined && mayListViews(machine))
       throw new Unsupported("a `VIEW` that names or orders the values of its `SYMMETRY`", view?.expr.span);
+    const empty = [tupleOf(heap, []), sortedSetOf(heap, [])];
+    const isLate = (leaf: Leaf): boolean => typeof leaf === "number" && empty.includes(initial[leaf] as Value);
+    const formOf = (leaves: readonly Leaf[]): Form => {
+      const [early, late] = [leaves.filter((leaf) => !isLate(leaf)), leaves.filter(isLate)];
+      return { leaves: [...early, ...late], cut: early.length && late.length ? early.length : leaves.length >> 1 };
+    };
     this.#machine = machine;
     this.#orbits = orbits;
-    this.#leaves = view && leavesOf(machine.evaluator, view);
-    this.words = Math.max(CHUNKS, (this.#leaves ?? variables).length);
-    this.rest = Math.max(MIN_KEYED_WORDS - CHUNKS, variables.length + Math.min(1, actionConstraints.length));
-  }
-
-  /** The rest has no chunks: they would stay in the heap for each successor that the search discards. */
-  inLayout(layout: Layout): Layout {
-    const half = this.words >> 1;
-    const chunks = [
-      { first: 0, words: half },
-      { first: half, words: this.words - half },
-    ];
-    return { ...layout, chunks, packed: CHUNKS + this.rest };
+    this.#outside = formOf([...variables.keys()]);
+    this.#inside = view === undefined ? this.#outside : formOf(leavesOf(evaluator, view));
+    this.words = Math.max(MIN_KEYED_WORDS, KEY_WORDS + variables.length + Math.min(1, actionConstraints.length));
   }
 
   /** Completes the state whose variables are at an address. */
   write(unit: Unit, address: number): Word {
     const { spec, evaluator } = this.#machine;
     const frame = new Frame(unit, address, undefined);
-    const key = address - 4 * this.words;
-    const variables = spec.variables.map((_, at) => load(address + 4 * at));
-    const dropped = spec.actionConstraints.length > 0 ? [load(address + 4 * variables.length)] : [];
-    const used = variables.length + dropped.length;
-    const padding = storeAll(address + 4 * used, new Array(this.rest - used).fill(ZERO));
-    const storeLeast = (to: number, words: readonly Word[]): Word =>
-      inTurn(storeAll(to, words), this.#orbits ? when(not(halt.value), toLeastImage(to, words.length)) : SKIP);
+    const state = address - 4 * KEY_WORDS;
+    const storeKey = (mark: Word, { leaves, cut }: Form): Word => {
+      const copy = unit.procedures.cell(leaves.length).address;
+      const values = leaves.map((leaf) => (typeof leaf === "number" ? load(address + 4 * leaf) : frame.value(leaf)));
+      const reduce = this.#orbits ? when(not(halt.value), toLeastImage(copy, leaves.length)) : SKIP;
+      const images = leaves.map((_, at) => load(copy + 4 * at));
+      return inTurn(storeAll(copy, values), reduce, storeAll(state, keyOf<Word>(mark, images, cut, tupleOfWords)));
+    };
 
-    const leaves = this.#leaves?.map((leaf) => frame.value(leaf)) ?? variables;
-    const ofInside = inTurn(leaves.length < CHUNKS ? store(key + 4, FILLER) : SKIP, storeLeast(key, leaves));
-    const tests = [
-      ...dropped.map((word) => same(word, ZERO)),
-      ...spec.constraints.map(({ expr }) => frame.truth(evaluator.term(expr))),
-    ];
-    if (tests.length === 0) return inTurn(padding, ofInside);
-
-    const copy = unit.procedures.cell(variables.length).address;
-    const whole = tupleOfWords([...variables.map((_, at) => load(copy + 4 * at)), dropped[0] ?? ZERO]);
-    const ofOutside = inTurn(storeLeast(copy, variables), storeAll(key, this.#marked<Word>(whole, FILLER)));
-    return inTurn(padding, either(all(tests), ofInside, ofOutside));
+    const hasDropped = spec.actionConstraints.length > 0;
+    const dropped = hasDropped ? load(address + 4 * spec.variables.length) : ZERO;
+    const used = KEY_WORDS + spec.variables.length + Number(hasDropped);
+    const padding = storeAll(state + 4 * used, new Array(this.words - used).fill(ZERO));
+    const ofInside = storeKey(INSIDE, this.#inside);
+    if (!hasDropped && spec.constraints.length === 0) return inTurn(padding, ofInside);
+    const constraints = spec.constraints.map(({ expr }) => frame.truth(evaluator.term(expr)));
+    const isInside = all([same(dropped, ZERO), ...constraints]);
+    return inTurn(padding, either(isInside, ofInside, storeKey(dropped, this.#outside)));
   }
 
-  /** Returns `StateStorage.hasRightKey`. The evaluator computes the key from the rest of the packed state. */
-  compileTest(): (packed: Uint32Array, nodes: Nodes) => boolean {
+  /** Returns `StateStorage.hasRightKey`. The evaluator computes the key from the rest of the state. */
+  compileTest(): (state: Uint32Array, nodes: Nodes) => boolean {
     const machine = this.#machine;
-    const { heap, spec, evaluator, now } = machine;
+    const { heap, evaluator, now } = machine;
     const tokens = [...heap.ranks.keys()];
     const constraints = machine.constraints();
-    const leaves = this.#leaves?.map((leaf) => evaluator.value(leaf));
-    const least = (values: Int32Array): Value[] => [...(this.#orbits?.least(values, values) ?? values)];
-    return (packed, nodes) => {
-      const decoded = (word: number): Value => (word === FILLER ? UNSET : decode(heap, tokens, nodes, word));
-      const key = [...packed.subarray(0, CHUNKS)].flatMap((chunk) => [...nodes.words(chunk)].map(decoded));
-      const rest = [...packed.subarray(CHUNKS, CHUNKS + this.rest)].map(decoded);
-      const dropped = rest[spec.variables.length] ?? fromInteger(heap, 0);
-      const values = Int32Array.from(rest.slice(0, spec.variables.length));
-      now.set(values);
-      const isInside = dropped === fromInteger(heap, 0) && constraints.every((constraint) => constraint());
-      const expected = isInside
-        ? least(leaves ? Int32Array.from(leaves, (leaf) => leaf()) : values)
-        : this.#marked(tupleOf(heap, [...least(values), dropped]), UNSET);
-      return key.every((value, at) => value === (expected[at] ?? UNSET));
+    const compileKey = ({ leaves, cut }: Form) => {
+      const codes = leaves.map((leaf) => (typeof leaf === "number" ? () => now[leaf] as Value : evaluator.value(leaf)));
+      return (mark: Value): readonly Value[] => {
+        const values = Int32Array.from(codes, (code) => code());
+        this.#orbits?.least(values, values);
+        return keyOf(mark, [...values], cut, (items) => tupleOf(heap, items));
+      };
+    };
+    const [ofInside, ofOutside] = [compileKey(this.#inside), compileKey(this.#outside)];
+    return (state, nodes) => {
+      const values = Int32Array.from(state.subarray(0, this.words), (word) => decode(heap, tokens, nodes, word));
+      now.set(values.subarray(KEY_WORDS, KEY_WORDS + now.length));
+      const dropped = values[KEY_WORDS + now.length] ?? ZERO;
+      const isInside = dropped === ZERO && constraints.every((constraint) => constraint());
+      return (isInside ? ofInside(INSIDE) : ofOutside(dropped)).every((expected, at) => values[at] === expected);
     };
   }
+}
 
-  /** The key of a state outside the constraints, which must not hide one inside. */
-  #marked<T>(whole: T, filler: T): readonly T[] {
-    return Array.from({ length: this.words }, (_, at) => (at === 1 ? whole : filler));
-  }
+/** A single value needs no node. */
+function keyOf<T>(mark: T, leaves: readonly T[], cut: number, tuple: (items: readonly T[]) => T): readonly T[] {
+  const parts = [[mark, ...leaves.slice(0, cut)], leaves.slice(cut)];
+  return parts.map((items) => (items.length === 1 ? (items[0] as T) : tuple(items)));
 }
 
 function storeAll(address: number, words: readonly Word[]): Word {
