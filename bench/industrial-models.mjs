@@ -13,7 +13,7 @@ const OUR_MODULES = fileURLToPath(new URL("models/industrial", import.meta.url))
  * @property {string} [config] the configuration, from that folder; by default ours, with the name of the module
  * @property {Record<string, number | string>} [constants] replace those of the configuration, or are added
  * @property {string} [constraint] is added to the configuration
- * @property {string} [without] a keyword whose line is removed from the configuration, with the indented ones below
+ * @property {string | readonly string[]} [without] keywords whose lines are removed, with the indented ones below
  * @property {string} [added] further lines of the configuration
  * @property {string} [property] is checked under `LivenessSpec`, without view and symmetry
  * @property {() => string} [steps] returns a `.steps` spec, in place of a module
@@ -129,7 +129,7 @@ export function missingSource(clones, models) {
 }
 
 /**
- * Calls `use` with a temporary folder that has the modules of a model, and its configuration as MODULE.cfg.
+ * Calls `use` with a temporary folder that has the modules and logs of a model, and its configuration as MODULE.cfg.
  *
  * @param {Source} source
  */
@@ -141,7 +141,8 @@ export function inFolderOf(source, clones, use) {
       return use(copy);
     }
     const files = folder === undefined ? [] : readdirSync(resolve(clones, folder));
-    for (const file of files) if (file.endsWith(".tla")) copyFileSync(resolve(clones, folder, file), join(copy, file));
+    for (const file of files.filter((name) => /\.(tla|ndjson)$/.test(name)))
+      copyFileSync(resolve(clones, folder, file), join(copy, file));
     const target = join(copy, `${module}.cfg`);
     const text = readFileSync(config === undefined ? target : resolve(clones, folder, config), "utf8");
     writeFileSync(target, patched(text, source));
@@ -149,7 +150,7 @@ export function inFolderOf(source, clones, use) {
   });
 }
 
-function patched(original, { constants = {}, constraint, property, without, added }) {
+function patched(original, { constants = {}, constraint, property, without = [], added }) {
   let text = `${original}\n`;
   for (const [name, value] of Object.entries(constants)) {
     const line = new RegExp(String.raw`^(\s*(?:CONSTANTS?\s+)?${name}\s*=).*`, "m");
@@ -159,7 +160,7 @@ function patched(original, { constants = {}, constraint, property, without, adde
     const kept = text.replace(/^(INIT|NEXT|VIEW|SYMMETRY) .*/gm, "");
     text = `${kept}SPECIFICATION LivenessSpec\nPROPERTY ${property}\n`;
   }
-  if (without !== undefined) text = text.replace(new RegExp(String.raw`^${without}\b.*(\n+ .*)*`, "m"), "");
+  for (const word of [without].flat()) text = text.replace(new RegExp(String.raw`^${word}\b.*(\n+ .*)*`, "m"), "");
   if (constraint !== undefined) text += `CONSTRAINT ${constraint}\n`;
   if (added !== undefined) text += `${added}\n`;
   return /^\s*CHECK_DEADLOCK/m.test(text) ? text : `${text}CHECK_DEADLOCK FALSE\n`;

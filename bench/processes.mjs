@@ -9,7 +9,9 @@ const interval = 10;
 /**
  * @param {string} program
  * @param {readonly string[]} args
- * @param {{ cwd?: string, env?: object, seconds?: number, isKilled?: (stderr: string) => boolean }} [options]
+ * @param {{
+ *   cwd?: string, env?: object, seconds?: number, isKilled?: (stderr: string, processor?: number) => boolean
+ * }} [options]
  *   `seconds`: the time limit
  * @returns {Promise<{
  *   status: number | null, stdout: string, stderr: string, seconds: number,
@@ -31,7 +33,7 @@ export function measured(program, args, { cwd, env, seconds = 1800, isKilled } =
     const sample = () => {
       used.processor = processorTime(child.pid) ?? used.processor;
       used.memory = peak(child.pid) ?? used.memory;
-      if (isKilled?.(texts.stderr)) child.kill("SIGKILL");
+      if (isKilled?.(texts.stderr, used.processor)) child.kill("SIGKILL");
     };
     sample();
     const timer = setInterval(sample, interval);
