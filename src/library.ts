@@ -1,7 +1,8 @@
 import { check as checkModel } from "./agenda/check.js";
 import { refuseUnknownOptions, type WarningOptions, warnNoEffect } from "./base/option-warnings.js";
 import type { CheckOptions } from "./check/options.js";
-import { type SimulateOptions, simulate as simulateModel } from "./check/simulation/simulate.js";
+import type { SimulateOptions } from "./check/simulation/simulate.js";
+import { simulateWithHangs } from "./check/simulation/simulate-hangs.js";
 import type { Outline } from "./engine/outline.js";
 import type { CheckResult } from "./engine/result.js";
 import type { SimulationResult } from "./engine/simulation-result.js";
@@ -84,13 +85,13 @@ export async function check(model: Outline, options: CheckOptions & WarningOptio
   return checkModel(model, options).then(toListedCheck);
 }
 
-/** Takes random steps, and checks invariants, step invariants and deadlock on the way. */
+/** Takes random steps, and checks invariants, step invariants, deadlock and properties on the way. */
 export async function simulate(
   model: Outline,
   options: SimulateOptions & WarningOptions = {},
 ): Promise<SimulationResult> {
   vetOptions(options, SIMULATE);
-  return simulateModel(model, options).then(withListedRemarks);
+  return simulateWithHangs(model, options).then(withListedRemarks);
 }
 
 /** Returns the reachable states of a model and the steps between them, or their projection by some expressions. */

@@ -291,7 +291,7 @@ function simulate(): Command {
         formatStatuses({
           0: "no violation was found",
           1: "a claim fails",
-          3: "interrupted, no initial state, or --claim names a claim that a simulation cannot check",
+          3: "interrupted, no initial state, or it cannot check any claim, or one that --claim names",
         }),
     )
     .action(run(async () => (await import("./simulate.js")).runSimulate));

@@ -1,5 +1,5 @@
 import { startClock } from "../check/clock.js";
-import { simulate } from "../check/simulation/simulate.js";
+import { simulateWithHangs } from "../check/simulation/simulate-hangs.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
 import { languageOf } from "../languages.js";
 import { refuseUnknownClaims, type SpecOptions, unsupported } from "../node/compile-file.js";
@@ -8,7 +8,14 @@ import { NodeThreads } from "../node/search-threads.js";
 import { formatSimulationResult } from "../report/formats/format-result.js";
 import { isFigureFormat, type simulationFormats } from "../report/formats/formats.js";
 import { withoutAccepted } from "../report/remarks/of-warnings.js";
-import { coversClaims, formatSimulation, formatVerdict, hasNoInitialState } from "../report/simulation.js";
+import {
+  checksNoClaim,
+  coversClaims,
+  formatNoClaim,
+  formatSimulation,
+  formatVerdict,
+  hasNoInitialState,
+} from "../report/simulation.js";
 import { figureOf } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { limitAssumptions, loadFile } from "./compile-file.js";
@@ -61,11 +68,12 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
     send({ kind: "tested", outcome: found });
     sendFailures(found, clock.secondsLeft());
   };
+  const onNoClaim = (names: readonly string[]) => writeError(`${formatNoClaim(names, styleFor(process.stderr))}\n`);
   const isEachShown = format === "text" && runs !== undefined;
   const described = format === "json" ? "all" : isEachShown ? "each" : "report";
   const result =
     untraced ??
-    (await simulate(model, { ...options, described, onSlowdown, onFailure }).catch((error) => {
+    (await simulateWithHangs(model, { ...options, described, onSlowdown, onFailure, onNoClaim }).catch((error) => {
       throw unsupported(error, model.source);
     }));
   // The time limit does not apply to the report.
@@ -81,7 +89,7 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
     if (!printFigure(figureOf(result), format, command, () => model)) return status.wrong;
   } else writeOut(formatSimulationResult(result, format, display));
   if (result.status === "fails") return status.fails;
-  if (hasNoInitialState(result)) return status.incomplete;
+  if (hasNoInitialState(result) || checksNoClaim(result)) return status.incomplete;
   const isNamedClaimUnchecked = claims !== undefined && !coversClaims(result);
   return interrupt.signal.aborted || isNamedClaimUnchecked ? status.incomplete : status.holds;
 }

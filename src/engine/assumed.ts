@@ -69,7 +69,13 @@ export function describeAssumed(assumed: Assumed, { isFull = false } = {}): Sent
   ];
 }
 
-function describeFairness(all: readonly AssumedFairness[], { isFull }: Length): Sentences {
+function describeFairness(all: readonly AssumedFairness[], length: Length): Sentences {
+  const duty = all.every(({ strength }) => strength) ? "eventually take these steps" : "guarantee that";
+  return [`Liveness assumes ${formatFairness(all, length)}.`, `The real system must ${duty}.`];
+}
+
+/** `strong fairness of Grant, and weak fairness of Next` */
+export function formatFairness(all: readonly AssumedFairness[], { isFull }: Length): string {
   // The earlier ones can hide more.
   const groups = [undefined, "strong", "weak"].flatMap((strength) => {
     const names = all.filter((each) => each.strength === strength).map(({ name }) => formatName(name, { isFull }));
@@ -78,8 +84,7 @@ function describeFairness(all: readonly AssumedFairness[], { isFull }: Length): 
   const format = (): string => groups.map(formatGroup).join(", and ");
   for (const group of groups.toReversed())
     while (!isFull && group.shown > 1 && format().length > MAX_LENGTH) group.shown--;
-  const duty = all.every(({ strength }) => strength) ? "eventually take these steps" : "guarantee that";
-  return [`Liveness assumes ${format()}.`, `The real system must ${duty}.`];
+  return format();
 }
 
 function describeFairLoss(channels: readonly string[]): Sentences {

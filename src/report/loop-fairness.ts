@@ -1,3 +1,4 @@
+import { formatFairness } from "../engine/assumed.js";
 import { actorKeyOf, asLabelStep } from "../engine/label-step.js";
 import { isFlicker } from "../engine/memory/buffers.js";
 import { withoutUnfair } from "../engine/nearest-first.js";
@@ -81,6 +82,9 @@ export function explainFairness(trace: Trace, loop: Loop, maxWaits = MAX_WAITS):
       ...(loop.hasMoreIdle && !isEnd ? ["further processes or actions take no step"] : []),
     ],
     taken: [
+      ...(loop.assumed
+        ? [`the spec assumes ${sanitize(formatFairness(loop.assumed, { isFull: maxWaits === Infinity }))}`]
+        : []),
       ...describeAll([...new Set(moving)], "takes steps in the loop", "take steps in the loop"),
       ...describeFairLoss(loop),
     ],

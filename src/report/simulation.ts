@@ -25,6 +25,17 @@ export function coversClaims(result: SimulationResult): boolean {
   return isReached && listIgnored(result).length === 0;
 }
 
+/** True if claims are selected, and the runs have evaluated none. */
+export function checksNoClaim({ checked, unchecked, reached }: SimulationResult): boolean {
+  return unchecked.length > 0 && checked.length === 0 && reached === undefined;
+}
+
+/** Formats the warning before runs that can check none of these claims. */
+export function formatNoClaim(names: readonly string[], style: Style): string {
+  const list = joinWords(names.map(sanitize));
+  return `${style.caution("No claim is checked:")} a simulation cannot check ${list}. Use \`everystep check\`.`;
+}
+
 /** Returns the selected claims that the runs have not evaluated. */
 function listIgnored({ unchecked, reached = [] }: SimulationResult): SimulationResult["unchecked"] {
   return unchecked.filter(({ name }) => !reached.some((each) => each.name === name));

@@ -13,6 +13,7 @@ import { isFair } from "../../liveness/refute.js";
 import type { StateGraph } from "../../liveness/state-graph.js";
 import { Arena, Numbers } from "../../search/storage/paged-list.js";
 import type { Failures } from "../monitor/monitored.js";
+import { withFairness } from "../outcome/assumed.js";
 import { claimOf, claimResult } from "../outcome/claim-outcome.js";
 import { faultIn } from "../outcome/trace.js";
 import { InterpretedPredicates } from "../temporal/interpreted-predicates.js";
@@ -160,7 +161,7 @@ export class HangJudge<S> {
         claims: [],
         faults: [faultIn(engine, found.fault, { kind: outline.kind, name: outline.name }, found.path)],
       };
-    return { claims: "status" in found ? [claimResult(outline, found)] : [], faults: [] };
+    return { claims: "status" in found ? [withFairness(claimResult(outline, found), engine)] : [], faults: [] };
   }
 
   #knownOf(state: S): Known<S> {

@@ -15,7 +15,7 @@ export function withAssumed<S>(result: CheckResult, engine: Engine<S>, arms: Arm
   const isRecorded = result.exact && !written.some((claim) => isGranted(claim) && claim.induction !== undefined);
   const mailboxes = needsAllStates ? (engine.fullMailboxes?.(isRecorded ? arms : []) ?? []) : [];
   const hasLiveness = declared.some((each, claim) => isGranted(each) && mayNeedFairness(claim, engine));
-  const fairness = hasLiveness ? withoutRepeats(engine.temporal().declaredFairness()) : [];
+  const fairness = hasLiveness ? listFairness(engine) : [];
   const fairLoss = hasLiveness ? engine.temporal().fairness.loss?.channels : undefined;
   return withRemarks(result, remarksOnAssumed({ fairness, fairLoss, mailboxes }));
 }
@@ -49,6 +49,15 @@ function mayNeedFairness<S>(claim: number, engine: Engine<S>): boolean {
   return assumptions !== undefined || conjuncts.some(({ formula }) => demandsProgress(formula, formulas));
 }
 
-function withoutRepeats(all: readonly AssumedFairness[]): AssumedFairness[] {
+/** Adds the fairness of the spec to the loop of a counterexample. */
+export function withFairness<S>(claim: ClaimResult, engine: Engine<S>): ClaimResult {
+  const [{ trace }, assumed] = [claim, listFairness(engine)];
+  return trace?.loop && assumed.length > 0
+    ? { ...claim, trace: { ...trace, loop: { ...trace.loop, assumed } } }
+    : claim;
+}
+
+function listFairness<S>(engine: Engine<S>): AssumedFairness[] {
+  const all = engine.temporal().declaredFairness();
   return [...new Map(all.map((each) => [`${each.strength} ${each.name}`, each])).values()];
 }

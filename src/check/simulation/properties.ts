@@ -1,7 +1,7 @@
 import { type ClaimKind, faultPlace, isFaultOf } from "../../base/claims.js";
 import type { AlwaysInvariants } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
-import { type HasRemarks, type Remark, remarkOn } from "../../engine/remark.js";
+import type { HasRemarks } from "../../engine/remark.js";
 import { languageOf } from "../../languages.js";
 import { type Failures, monitor, restateFailures } from "../monitor/monitored.js";
 import { selectClaims } from "../select-claims.js";
@@ -10,17 +10,6 @@ import { selectClaims } from "../select-claims.js";
 
 export function withAlwaysInvariants(model: Outline, selected: readonly number[]): AlwaysInvariants {
   return languageOf(model).rewriting?.alwaysInvariants(model, selected) ?? { model, partial: [] };
-}
-
-/** Returns a note on each property that a simulation would check if it were named. */
-export function findUnnamedProperties(model: Outline, selected: readonly number[]): Remark[] {
-  const walked = withAlwaysInvariants(model, selected).model;
-  return model.claims
-    .filter(({ kind }, at) => kind !== walked.claims[at]?.kind)
-    .map(({ name, span }) => {
-      const message = `random runs can refute ${name} if you pass \`--claim ${name}\``;
-      return remarkOn("checked only if named", { claims: [name], span, message });
-    });
 }
 
 export function restateProperties({ claims, faults }: Failures, original: Outline, walked: Outline): Failures {

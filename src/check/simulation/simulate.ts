@@ -25,7 +25,7 @@ import { selectClaims } from "../select-claims.js";
 import { Slowdowns } from "../slowdowns.js";
 import { type DescribedWalks, describeWalks, type WalkDescriptions } from "./describe-walks.js";
 import { withLowering } from "./lowered-walks.js";
-import { findUnnamedProperties, restateProperties, withAlwaysInvariants } from "./properties.js";
+import { restateProperties, withAlwaysInvariants } from "./properties.js";
 import { Grace } from "./shortening/grace.js";
 import { type LivenessListener, WalkLiveness } from "./walk-liveness.js";
 
@@ -43,8 +43,8 @@ export interface SimulateOptions {
   /** Maximum number of steps in each run. Default 100. */
   readonly steps?: number | undefined;
   /**
-   * As for `check`. Only invariants, step invariants, deadlock and a named property `always p` are checked. The runs
-   * that reach a `reachable` are counted.
+   * As for `check`. Invariants, step invariants, deadlock and properties are checked. The runs that reach a
+   * `reachable` are counted.
    */
   readonly claims?: readonly string[] | undefined;
   /** As for `check`. Both engines produce the same runs. */
@@ -58,7 +58,7 @@ export interface SimulateOptions {
   readonly signal?: Signal | undefined;
 }
 
-interface InternalOptions extends SimulateOptions {
+export interface InternalOptions extends SimulateOptions {
   /** Ends at the first run with a violation, also if `runs` is given. */
   readonly isEndedByViolation?: boolean;
   /** If given, the properties of a TLA+ model are checked too, by the interpreter. A violation ends the simulation. */
@@ -88,10 +88,14 @@ type OnRefused = (cause: Pick<Unsupported, "construct" | "span">) => void;
 
 export const SIMULATED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invariant", "step invariant"]);
 
-const EVALUATED: ReadonlySet<ClaimKind> = new Set([...SIMULATED, "reachable"]);
+export const EVALUATED: ReadonlySet<ClaimKind> = new Set([...SIMULATED, "reachable"]);
 
 export function simulatedClaims(model: Outline, selected: readonly number[]): number[] {
   return selected.filter((claim) => SIMULATED.has(claimOf(claim, model).kind));
+}
+
+export function limitsOf({ steps = 100, seconds, runs = seconds === undefined ? 100 : Infinity }: SimulateOptions) {
+  return { runs, steps };
 }
 
 /**
@@ -104,11 +108,10 @@ export async function simulate(model: Outline, wanted: InternalOptions = {}): Pr
   const result = await simulateClaims(model, wanted);
   if (result.status === "fails") return result;
   const selected = selectClaims(model, wanted.claims);
-  const unnamed = wanted.claims === undefined ? findUnnamedProperties(model, selected) : [];
   const checked = ["deadlock", ...result.checked.map(({ name }) => name)];
   const omitted = model.claims.filter((_, claim) => !selected.includes(claim));
   const doubted = languageOf(model).doubts.flatMap((doubt) => doubt.afterSimulation?.(model, omitted) ?? []);
-  return withRemarks(result, [...doubted, ...listAssumptions(model, checked), ...unnamed]);
+  return withRemarks(result, [...doubted, ...listAssumptions(model, checked)]);
 }
 
 async function simulateClaims(model: Outline, wanted: InternalOptions): Promise<SimulationResult> {
@@ -121,8 +124,7 @@ async function simulateClaims(model: Outline, wanted: InternalOptions): Promise<
     );
   };
   const selected = selectClaims(model, wanted.claims);
-  // A property that is not named must change neither the runs of a seed nor their status.
-  const { model: walked, partial } = withAlwaysInvariants(model, wanted.claims === undefined ? [] : selected);
+  const { model: walked, partial } = withAlwaysInvariants(model, selected);
   const monitored = monitor(walked, wanted.claims, EVALUATED);
   if (monitored === undefined && walked === model) return run(model, 1);
   const { notSelected: _, ...result } = await (monitored ? simulateMonitored(walked, monitored, run) : run(walked, 1));
@@ -136,7 +138,7 @@ async function simulateClaims(model: Outline, wanted: InternalOptions): Promise<
   };
 }
 
-function listClaims(model: Outline, selected: readonly number[], checked: readonly number[]) {
+export function listClaims(model: Outline, selected: readonly number[], checked: readonly number[]) {
   const namesOf = (claims: readonly number[]) =>
     claims
       .map((claim) => claimOf(claim, model))
@@ -184,8 +186,8 @@ export async function simulateWith<S>(
   options: InternalOptions,
   makeWalker: (claims: readonly number[], onRefused: OnRefused) => CompiledWalker | undefined = () => undefined,
 ): Promise<SimulationResult> {
-  const { seed = 1, steps = 100, seconds, runs = seconds === undefined ? 100 : Infinity } = options;
-  const { threads, workers = 1, onWalk } = options;
+  const { seed = 1, seconds, threads, workers = 1, onWalk } = options;
+  const { runs, steps } = limitsOf(options);
   const keptStates = onWalk === undefined ? 1 : steps + 1;
   const selected = selectClaims(model, options.claims);
   const checked = simulatedClaims(model, selected);

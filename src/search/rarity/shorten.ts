@@ -46,6 +46,10 @@ function goalIn(node: Node): Step {
   return { from: node, to: node, failure: "goal", transition: -1, origins: [] };
 }
 
+function startIn(root: Node, initial: Node): Step {
+  return { from: root, to: initial, failure: "", transition: -1, origins: [] };
+}
+
 /** The states that the trials have met. Each is expanded once. */
 class Graph {
   readonly #nodes = new Map<number, Node>();
@@ -171,7 +175,9 @@ export class Shortener {
     for (const [at, node] of nodes.entries()) {
       const [next, isLast] = [nodes[at + 1] ?? node, at + 2 >= nodes.length];
       if (this.isGoal && at + 1 === nodes.length) break;
-      const toNext = graph.stepsFrom(node).filter(({ to }) => to === next);
+      // The graph has only the first block of initial states, and no trial changes this step.
+      const toNext =
+        this.isGoal && at === 0 ? [startIn(node, next)] : graph.stepsFrom(node).filter(({ to }) => to === next);
       const step = (isLast ? toNext.find(({ failure }) => failure) : undefined) ?? toNext[0];
       // There is no step for a branch that changes nothing.
       if (step === undefined && next !== node) return;

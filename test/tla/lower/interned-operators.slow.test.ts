@@ -36,7 +36,7 @@ const NATIVES: Cases = [
   [
     "sets",
     "numbers",
-    String.raw`IsFiniteSet(x); ApaFoldSet(-, y, x); FoldSet(-, y, x); FoldSet(LAMBDA a, s : s \div a, y, x);
+    String.raw`kSubset(y, x); IsFiniteSet(x); ApaFoldSet(-, y, x); FoldSet(-, y, x); FoldSet(LAMBDA a, s : s \div a, y, x);
     MapThenFoldSet(-, 0, LAMBDA a : a, LAMBDA s : y, x); MapThenFoldSet(-, y, LAMBDA a : 6 \div a, Min, x)`,
   ],
   [
@@ -62,7 +62,7 @@ const PARTIAL: Cases = [
   ["largeBags", "largeBags", "x (+) y; BagCardinality(x)"],
 ];
 
-const REFUSED = /n % 2 = 0|THEN Nat|kSubset|SelectLastInSeq|FoldBag|IsABag/;
+const REFUSED = /n % 2 = 0|THEN Nat|SelectLastInSeq|FoldBag|IsABag/;
 const REFUSED_WITH_CONSTANTS = /\\in Int :|\\subseteq (y \\cup x|x \\ y)|\\in UNION/;
 /** The inner function is built, so it fails for a key that the evaluator never reads. */
 const NESTED = /\[x\]\[y\]/;
