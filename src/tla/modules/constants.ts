@@ -1,5 +1,5 @@
 import { cached } from "../../base/cached.js";
-import { asMisreading, didYouMean, type Hint, suggestionHint, warning } from "../../base/diagnostic.js";
+import { asMisreading, didYouMean, type Hint, joinList, suggestionHint, warning } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { suggest } from "../../base/suggest.js";
 import type { Declaration, Definition, Expr, Parameter } from "../core.js";
@@ -28,8 +28,8 @@ interface UnknownName extends ast.Name {
   readonly arity: number;
 }
 
-function describeUnknown(name: string, owner: string): string {
-  return `\`${owner}\` has no constant or definition ${quote(name)}`;
+function describeUnknown(names: string | readonly string[], owner: string): string {
+  return `\`${owner}\` has no constant or definition ${joinList([names].flat().map(quote), "or")}`;
 }
 
 /** Applies the CONSTANT section of a configuration, and the values of `--const`, to the modules. */
@@ -124,9 +124,25 @@ export class Constants {
     this.context.problems.add(asMisreading(warning(codes.noEffect, span, message, { hint }), reason));
   }
 
-  /** A name that is like none in the spec is probably left over from another model. */
-  #reportIdle(name: UnknownName): void {
-    const { text, span, module } = name;
+  /** Names that are like none in the spec are probably left over from another model. They share one warning. */
+  #reportIdle(names: readonly UnknownName[]): void {
+    const left: UnknownName[] = [];
+    for (const name of names) {
+      const { text, span, module } = name;
+      const hint = this.#hintAtSetting(name);
+      const isLikeNone = !this.#hintAtHome(text, () => true) && suggest(text, module.names.keys()) === undefined;
+      if (hint !== undefined) this.#reportDropped(text, span, describeUnknown(text, module.name), hint);
+      else if (isLikeNone && module === this.context.module) left.push(name);
+      else this.#reportUnknown(codes.noEffect, name, module.name, module.names);
+    }
+    const [first] = left;
+    const texts = left.map(({ text }) => text);
+    if (first) this.context.problems.report(codes.noEffect, first.span, describeUnknown(texts, first.module.name));
+  }
+
+  /** Names a definition for which the value was probably meant. */
+  #hintAtSetting(name: UnknownName): Hint | undefined {
+    const { text, module } = name;
     const isOpen = (each: Entry): boolean =>
       each.kind === "definition" && !this.#inRoot.has(each) && !this.#inModules.has(each);
     const isSetting = (each: Entry): boolean =>
@@ -141,9 +157,7 @@ export class Constants {
       [...module.names].flatMap(([key, each]) => (isSetting(each) ? [[plainly(key), key]] : [])),
     );
     const similar = settings.get(suggest(plainly(text), settings.keys()) ?? "");
-    const hint = this.#hintAtHome(text, isOpen) ?? didYouMean(similar, text);
-    if (hint === undefined) this.#reportUnknown(codes.noEffect, name, module.name, module.names);
-    else this.#reportDropped(text, span, describeUnknown(text, module.name), hint);
+    return this.#hintAtHome(text, isOpen) ?? didYouMean(similar, text);
   }
 
   /** Names a module that defines what the root module lacks. */
@@ -273,7 +287,7 @@ export class Constants {
         };
       });
     }
-    for (const name of unknown.values()) this.#reportIdle(name);
+    this.#reportIdle([...unknown.values()]);
   }
 
   #apply(): void {
