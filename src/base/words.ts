@@ -16,9 +16,9 @@ export function endNamedBy(name: string): End | undefined {
  * Do not add words: no list is ever complete. They never apply to `.steps`.
  */
 export const TLA_WORDS = {
-  data: `key val value datum data item element elem entry entries amount payload page fork chopstick
+  data: `k key val value datum data item element elem entry entries amount payload page fork chopstick
     ballot bal term round epoch slot index indices version msg message packet rpc op operation command cmd`,
-  boundData: "k v",
+  boundData: "v",
   mailbox: "inbox mailbox",
   network: "msg message mail channel chan packet net network wire ether transit flight inflight rpc sent",
   receives: "receive recv rcv deliver handle process on get read ignore stale reject consume",

@@ -182,7 +182,7 @@ Next == (\E i \in {1, 2} : Vote(i)) \/ \E v \in Values : Choose(v)
 One == \A v, w \in chosen : v = w
 ====`;
   const { columns, arrows, report } = await draw(text, "INIT Init NEXT Next INVARIANT One");
-  expect(columns).toEqual(["1", "2", "Choose"]);
+  expect(columns).toEqual(["1", "2", "system"]);
   expect(arrows.map(({ kind, from, to }) => `${kind} ${from} ${to}`)).toEqual(["received 0 2", "received 1 2"]);
   expect(report).toMatch(/chosen +is \{"x", "y"\}/);
 });

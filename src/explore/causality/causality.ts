@@ -99,14 +99,15 @@ export function causality(trace: Trace, model: Outline, options: CausalityOption
 export function orderSteps(
   trace: Trace,
   model: Outline,
-  options: CausalityOptions,
+  options: CausalityOptions & { readonly hasAllUnreceived?: true },
   drawn?: readonly Waiting[],
   others: readonly string[] = [],
 ) {
   const waiting = drawn ?? listWaiting(trace, model, {});
   const idle = [...(drawn ?? []).map(({ participant }) => participant), ...others];
   const diagram = drawSpaceTime(trace, options.failing, idle, model.allReceivers);
-  const { participants: columns, steps, inTransit } = diagram;
+  const { participants: columns, steps } = diagram;
+  const inTransit = options.hasAllUnreceived ? diagram.unreceived : diagram.inTransit;
   const accounts = accountsOf(trace, diagram);
   const taken = steps.flatMap((step, state) => (step === undefined ? [] : [{ step, state }]));
   const eventAt = new Map(taken.map(({ state }, event) => [state, event]));

@@ -42,7 +42,7 @@ const MAX_READS = 2;
 export function messagesOf(
   { arrows, columns }: Causality,
   accounts: readonly (StepAccount | undefined)[],
-  { inTransit, slots }: SpaceTimeDiagram,
+  { unreceived, slots }: SpaceTimeDiagram,
   { variables }: Trace,
 ): Letter[] {
   const hasOneChannel = slots.length + variables.filter(({ role }) => role === "channel").length === 1;
@@ -52,7 +52,7 @@ export function messagesOf(
   const copies = new Map<string, Letter>();
   const letters = arrows.map(({ kind, from = -1, to, fromColumn, toColumn, label, text }, at): Letter => {
     const key = `${from} ${toColumn} ${text}`;
-    const arrow = taken[at] ?? inTransit[at - taken.length];
+    const arrow = taken[at] ?? unreceived[at - taken.length];
     const isOpen = kind !== "received" && fromColumn === toColumn && !arrow?.isAddressed;
     // The diagram calls a bare number after its channel. On a road, `inbox 1` would read as the inbox of actor 1.
     const isBare = arrow !== undefined && label !== arrow.label;

@@ -8,7 +8,7 @@ import { formatActor, formatMailbox } from "../step.js";
 import { keysOf } from "../untyped-values.js";
 import { formatArguments, formatDatum } from "../values.js";
 import { addressOf, fieldsOf, kindOf, mayBeParticipant } from "./message-fields.js";
-import { findOwners, findParties } from "./parties.js";
+import { findOwners, findParties, SYSTEM } from "./parties.js";
 import type { SetEvent, StepMeaning } from "./set-messages.js";
 import { formatLane } from "./step-lane.js";
 
@@ -21,9 +21,6 @@ import { formatLane } from "./step-lane.js";
  * A message in a variable has the ends that its fields or its box name. If it names no receiver, it goes to the only
  * participant that receives others of its kind. If there is no such participant, it stays at its sender.
  */
-
-/** The unknown sender of an initial message, and the common lane of actions that get none of their own. */
-export const SYSTEM = "system";
 
 /** If there would be more lanes, those that are named after actions become one. */
 export const MAX_LANES = 10;

@@ -23,7 +23,8 @@ const MAX_WIDENING = 8;
 export function hasMessagesBetweenActors({ participants, steps }: SpaceTimeDiagram): boolean {
   const arrows = steps.flatMap((step) => step?.arrows ?? []);
   const mailboxes = new Set(arrows.map(({ mailbox }) => mailbox));
-  const actors = participants.filter((name) => name !== SYSTEM && !mailboxes.has(name));
+  const isActive = steps.some((step) => step?.actor === SYSTEM);
+  const actors = participants.filter((name) => (name !== SYSTEM || isActive) && !mailboxes.has(name));
   return arrows.length > 0 && actors.length > 1 && participants.length <= MAX_LANES;
 }
 
@@ -42,7 +43,7 @@ export class Lanes {
   readonly head: readonly string[];
   /** The lanes beside a line without a step. */
   readonly idle: string;
-  /** A line for each message that is neither received nor lost, unless the last step has just sent it. */
+  /** A line for each message in transit, unless the last step has just sent it. */
   readonly inTransit: readonly { readonly lanes: string; readonly text: string }[];
   readonly #diagram: SpaceTimeDiagram;
   readonly #crashes: readonly (Crash | undefined)[];

@@ -1,12 +1,12 @@
 import { hasWord } from "../../base/words.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Trace, TraceStep, TraceVariable } from "../../engine/result.js";
-import { hasForm, isEqual, isSameDatum } from "../plain-data.js";
+import { groupBy, hasForm, isEqual, isSameDatum } from "../plain-data.js";
 import { withSameKeys } from "../sparse-maps.js";
 import { elementsOf } from "../state-tables/shape.js";
 import { entriesOf } from "../untyped-values.js";
 import { currentNotation, formatDatum } from "../values.js";
-import { addressOf, fieldsOf, kindOf } from "./message-fields.js";
+import { addressOf, fieldsOf, kindOf, mayBeParticipant } from "./message-fields.js";
 import { participantsIn } from "./step-lane.js";
 
 /*
@@ -112,7 +112,7 @@ function hasSignOfMessages(variable: MessageVariable, form: Form, moves: readonl
   const all = variable.changes.flat();
   const isPlain = !all.some(({ message }) => hasFields(message));
   const isSetOfIds = form !== "seq" && all.every(({ keys, message }) => keys.length === 0 && isIdentifier(message));
-  if (isSetOfIds || (isPlain && form === "bag")) return false;
+  if (isSetOfIds || (isPlain && form === "bag") || (form === "seq" && isArray(variable))) return false;
   if (isNamed || isFilledByOthers(variable, form, moves)) return true;
   if (isPlain || (form === "seq" && !isConsumed)) return false;
   return all.every(({ message }) => {
@@ -123,6 +123,12 @@ function hasSignOfMessages(variable: MessageVariable, form: Form, moves: readonl
     // A job in a queue and the address of a memory can have a kind, too.
     return hasKind && (hasSender || (form === "set" && (hasForm(message, "variant") || !isConsumed)));
   });
+}
+
+/** True if no step changes the length of a sequence, as with `sent = <<FALSE, FALSE>>`. */
+function isArray({ changes }: MessageVariable): boolean {
+  const boxes = changes.flatMap((own) => [...groupBy(own, ({ path }) => JSON.stringify(path)).values()]);
+  return boxes.length > 0 && boxes.every((box) => box.reduce((sum, { count }) => sum + count, 0) === 0);
 }
 
 /** A string of TLA+ is more often the kind of a message. */
@@ -159,11 +165,28 @@ export function withoutRecords(variables: readonly MessageVariable[], moves: rea
   const known = new Set(moves.flatMap(({ step }) => step.messages.map(({ message }) => formatDatum(message))));
   const rank = ({ isConsumed, changes }: MessageVariable) => (isConsumed ? -1 : changes.findIndex((own) => own[0]));
   const ranked = variables.toSorted((left, right) => rank(left) - rank(right));
-  return ranked.filter(({ isConsumed, changes }) => {
+  return ranked.filter((variable) => {
+    if (isStoreOfReceivers(variable, variables, moves)) return false;
+    const { isConsumed, changes } = variable;
     const texts = changes.flat().map(({ text }) => text);
     const isRecord = !isConsumed && texts.some((text) => known.has(text));
     for (const text of texts) known.add(text);
     return !isRecord;
+  });
+}
+
+/** True if a participant puts a message into its own part of the variable when it takes it from another one. */
+function isStoreOfReceivers(store: MessageVariable, all: readonly MessageVariable[], moves: readonly Move[]): boolean {
+  return moves.some(({ step }, at) => {
+    const taken = all.flatMap((other) => (other === store ? [] : (other.changes[at] ?? [])));
+    const [own] = [...participantsIn(step), ...step.bindings.map(({ value }) => value).filter(mayBeParticipant)];
+    return store.changes[at]?.some(
+      ({ keys, text, count }) =>
+        count > 0 &&
+        keys.length === 1 &&
+        isEqual(keys[0], own) &&
+        taken.some((other) => other.count < 0 && other.text === text),
+    );
   });
 }
 

@@ -2,14 +2,20 @@ import type { Trace, TraceStep } from "../../engine/result.js";
 import { groupBy, isSameDatum } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { formatMailbox } from "../step.js";
-import { formatDatum } from "../values.js";
+import { currentLanguage, formatDatum } from "../values.js";
 import type { StepMeaning } from "./set-messages.js";
 
 /*
  * An action that names no participant has a lane of its own. Such actions are one party if they share a variable that
  * no other participant uses, unless one of them receives a message of another. A group without messages is no party:
  * its actions may well be the threads of a shared memory.
+ *
+ * In TLA+, such an action is often one of many handlers of a server. So beside messages it has no lane of its own: a
+ * party needs a common first word, and all other actions share one lane.
  */
+
+/** The unknown sender of an initial message, and the common lane of actions that get none of their own. */
+export const SYSTEM = "system";
 
 /** A name lists at most this many actions. */
 const MAX_NAMED = 3;
@@ -51,7 +57,10 @@ export function findParties(
   }
   const all = [...new Set(taken.map(({ lane }) => lane))];
   const talking = [...parties].filter(([, party]) => events.some(({ lane }) => party.includes(lane)));
-  return new Map(talking.map(([lane, party]) => [lane, nameOf(party, all)]));
+  if ((trace.language ?? currentLanguage()) !== "tla")
+    return new Map(talking.map(([lane, party]) => [lane, commonWordOf(party, all) ?? listActions(party, all)]));
+  const words = new Map(talking.map(([lane, party]) => [lane, commonWordOf(party, all)]));
+  return new Map(taken.filter(({ isNameless }) => isNameless).map(({ lane }) => [lane, words.get(lane) ?? SYSTEM]));
 }
 
 /**
@@ -88,11 +97,15 @@ export function findOwners(
   return owners;
 }
 
-/** `TM` for `TMCommit` and `TMAbort`, if no other lane begins with that word. Otherwise `Ask/Hear`. */
-function nameOf(party: readonly string[], lanes: readonly string[]): string {
+/** `TM` for `TMCommit` and `TMAbort`, if no other lane begins with that word. */
+function commonWordOf(party: readonly string[], lanes: readonly string[]): string | undefined {
   const firstWordOf = (name: string): string => /^(?:[A-Z]+(?![a-z])|[A-Z]?[a-z]+)\d*/.exec(name)?.[0] ?? name;
   const word = firstWordOf(party[0] ?? "");
-  if (lanes.every((lane) => party.includes(lane) === (firstWordOf(lane) === word))) return word;
+  return lanes.every((lane) => party.includes(lane) === (firstWordOf(lane) === word)) ? word : undefined;
+}
+
+/** `Ask/Hear` */
+function listActions(party: readonly string[], lanes: readonly string[]): string {
   const names = lanes.filter((lane) => party.includes(lane));
   return (names.length > MAX_NAMED ? [...names.slice(0, MAX_NAMED - 1), "…"] : names).join("/");
 }

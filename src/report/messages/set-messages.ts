@@ -24,12 +24,14 @@ import { crashOf } from "./step-tags.js";
 /*
  * Reads the steps of a spec that keeps its messages in variables as sends, receives and losses, and finds the
  * participant of each step. A step sends the messages that it adds. It receives those that it removes, binds to a name,
- * or finds by a condition. A message that stays can be received many times. One that it removes unread is lost.
+ * or finds by a condition. A message that stays can be received many times. One that it removes unread is lost,
+ * unless the step puts it elsewhere: `outbox' = {} /\ wire' = wire \cup outbox` moves messages. If it is unclear why
+ * a message disappears, the step has no event for it, and a report shows the change of the variable.
  *
  * A variable counts only if one participant takes or finds what another has added.
  *
  * Without `TraceStep.lane`, the participant of an action is the first of these: the receiver of the message that it
- * takes, its first argument that is not data, the sender of the messages that it adds, and the index that it writes.
+ * takes, its first argument that is not data, the sender of the messages that it adds, and the key that it picks first.
  */
 
 /** An event of a message in a variable. Its sender and receiver are those that its fields or its box name. */
@@ -47,7 +49,17 @@ export interface StepMeaning {
   readonly isLoss: boolean;
   readonly events: readonly SetEvent[];
   /** Messages of which the network makes another copy. */
-  readonly duplicates: readonly SetEvent[];
+  readonly duplicates?: readonly SetEvent[];
+  readonly moved?: readonly MovedMessage[];
+  /** Messages that stay, and that may have enabled the step although it has no event for them. */
+  readonly used?: readonly SetEvent[];
+}
+
+/** A message that leaves its box, and is neither received nor known to be lost. */
+export interface MovedMessage {
+  readonly from: SetEvent;
+  /** Undefined unless it is now in another box. */
+  readonly to?: SetEvent;
 }
 
 export interface SetMessages {
@@ -68,17 +80,6 @@ export function findSetMessages(trace: SurveyedTrace, moves: readonly Move[]): S
   const { initial, steps } = read(variables);
   const events = initial.flatMap(({ letter, count }) => repeat(count, eventOf("send", letter)));
   return { slots: variables.map(({ slot }) => slot), initial: events, steps };
-}
-
-/** Returns the `p` of `Enter == \E p \in Proc : …`, if it is a key of a variable and not named like data. */
-function findChosenKey({ step, before }: Move): Datum | undefined {
-  const [first] = step.bindings;
-  if (first === undefined || !mayBeParticipant(first.value) || !mayNameParticipant(first.name)) return undefined;
-  return before.some((value) => entriesOf(value).some(([key]) => isEqual(key, first.value))) ? first.value : undefined;
-}
-
-function mayNameParticipant(name: string): boolean {
-  return !isNameOfData(name) && !hasWord(name, "boundData");
 }
 
 /** A message in a box, with all its copies. */
@@ -105,18 +106,23 @@ class StepReader {
   readonly #isNamed: boolean;
   readonly #moves: readonly Move[];
   readonly #slots: ReadonlySet<number>;
+  /** The names of the variables from which some step removes a message. */
+  readonly #consumed: ReadonlySet<string>;
   /** By their text. Several boxes can hold the same message. */
   readonly #letters = new Map<string, Letter[]>();
   readonly #changes: readonly (readonly LetterChange[])[];
   readonly #contents: ReadonlySet<string>;
+  readonly #peers: ReadonlySet<string> | undefined;
   readonly #isIdle = new Map<string, boolean>();
-  readonly #indexNames = new Map<string, string | undefined>();
+  /** The messages in the boxes that no step can have used yet. */
+  readonly #unused = new Set<Letter>();
 
   constructor(variables: readonly MessageVariable[], moves: readonly Move[], isTla: boolean) {
     this.#isTla = isTla;
     this.#isNamed = variables.some(({ isNamed }) => isNamed);
     this.#moves = moves;
     this.#slots = new Set(variables.map(({ slot }) => slot));
+    this.#consumed = new Set(variables.flatMap(({ name, isConsumed }) => (isConsumed ? name : [])));
     const readers = variables.map((variable) => {
       const receiverAt = findReceiverKey(variable, moves);
       const read = (change: Change) => ({
@@ -129,8 +135,9 @@ class StepReader {
     this.#changes = moves.map((_, at) =>
       readers.flatMap(({ variable, read }) => (variable.changes[at] ?? []).map(read)),
     );
-    for (const { letter, count } of this.initial) letter.count = count;
+    this.#apply(this.initial);
     this.#contents = new Set(isTla ? this.#listContents() : []);
+    this.#peers = isTla ? this.#findPeers() : undefined;
     this.steps = moves.map((move, at) => this.#read(move, at));
   }
 
@@ -145,6 +152,15 @@ class StepReader {
     return fields.flatMap(([name, value]) => (ofOwners.has(name) ? [] : formatDatum(value)));
   }
 
+  /** If all messages name both ends, returns these and the keys beside them. Other values are no participants. */
+  #findPeers(): ReadonlySet<string> | undefined {
+    const named = [...this.#letters.values()].flat().flatMap(({ sender, receiver }) => [sender, receiver]);
+    if (named.length === 0 || named.includes(undefined)) return undefined;
+    const ends = new Set(named.map((end = null) => formatDatum(end)));
+    const domains = this.#moves[0]?.before.map((value) => entriesOf(value).map(([key]) => formatDatum(key))) ?? [];
+    return new Set([...ends, ...domains.filter((keys) => keys.some((key) => ends.has(key))).flat()]);
+  }
+
   #hasWord({ name, from = "" }: TraceStep, group: WordGroup): boolean {
     return this.#isTla && hasWord(`${name} ${from}`, group);
   }
@@ -152,8 +168,16 @@ class StepReader {
   #read(move: Move, at: number): StepMeaning {
     const changes = this.#changes[at] ?? [];
     const meaning = this.#readDuplicate(move, changes) ?? this.#readStep(move, changes);
-    for (const { letter, count } of changes) letter.count += count;
+    this.#apply(changes);
     return meaning;
+  }
+
+  #apply(changes: readonly LetterChange[]): void {
+    for (const { letter, count } of changes) {
+      letter.count += count;
+      if (count > 0) this.#unused.add(letter);
+      else if (letter.count === 0) this.#unused.delete(letter);
+    }
   }
 
   #readDuplicate(move: Move, changes: readonly LetterChange[]): StepMeaning | undefined {
@@ -170,17 +194,22 @@ class StepReader {
 
   #readStep(move: Move, changes: readonly LetterChange[]): StepMeaning {
     const { step } = move;
-    const removed = changes.flatMap(({ letter, count }) => repeat(-count, letter));
-    const added = changes.flatMap(({ letter, count }) => repeat(count, letter));
     const [own] = this.#participantsIn(step);
-    if (added.length === 0 && removed.length > 0 && this.#isDrop(step)) {
+    const { removed, added, moved } = this.#separateMoves(move, changes);
+    const isDrop = added.length === 0 && removed.length > 0 && this.#isDrop(step);
+    if (isDrop && moved.length === 0 && !removed.some((letter) => isStoredElsewhere(letter, move))) {
       const isLoss =
         step.kind === "action" && removed.length === 1 && (own === undefined || this.#changesNothingElse(move));
       this.hasExchange ||= isLoss && (this.#isNamed || removed[0]?.receiver !== undefined);
-      return { participant: own, isLoss, events: removed.map((letter) => eventOf("lose", letter)), duplicates: [] };
+      return { participant: own, isLoss, events: removed.map((letter) => eventOf("lose", letter)) };
     }
-    const bound = this.#findBound(step).filter((letter) => !removed.includes(letter));
-    const found = this.#findLetters((step.witnesses ?? []).map(({ value }) => value));
+    const gone = changes.flatMap(({ letter, count }) => (count < 0 ? letter : []));
+    const bound = this.#findBound(step).filter((letter) => !gone.includes(letter));
+    const chosen = [...step.arguments, ...step.bindings.map(({ value }) => value)];
+    const inQuorums = chosen.flatMap((value) => (hasForm(value, "set") ? value.set.filter(hasFields) : []));
+    const found = this.#findLetters([...(step.witnesses ?? []).map(({ value }) => value), ...inQuorums]).filter(
+      (letter) => removed.includes(letter) || !gone.includes(letter),
+    );
     const isDeclared = step.kind === "label" || step.lane !== undefined;
     const participant = isDeclared
       ? (step.lane?.value ?? own)
@@ -195,11 +224,14 @@ class StepReader {
       (letter) => !isForOther(letter) && (letter.author !== actor || isToSelf(letter)),
     );
     const isReply = added.length > 0 && crashOf(step, false) === undefined;
-    const isLost = (letter: Letter): boolean =>
+    const isDiscarded = (letter: Letter): boolean =>
+      isDrop ||
       (step.kind === "action" && isForOther(letter)) ||
       (!found.includes(letter) && this.#isUnread(letter, step, isReply));
+    const unclear = removed.filter((letter) => isDiscarded(letter) && (this.#isTla || isStoredElsewhere(letter, move)));
+    const taken = removed.filter((letter) => !unclear.includes(letter));
     const events = [
-      ...removed.map((letter) => eventOf(isLost(letter) ? "lose" : "receive", letter)),
+      ...taken.map((letter) => eventOf(isDiscarded(letter) ? "lose" : "receive", letter)),
       ...kept.map((letter) => ({ ...eventOf("receive", letter), isKept: true })),
       ...added.map((letter) => eventOf("send", letter)),
     ];
@@ -213,7 +245,65 @@ class StepReader {
       letter.author = actor;
       letter.readers.clear();
     }
-    return { participant, isLoss: false, events, duplicates: [] };
+    moved.push(...unclear.map((letter) => ({ from: eventOf("send", letter) })));
+    const used = this.#takeUsed(step, changes, [...bound, ...found], isForOther);
+    return { participant, isLoss: false, events, moved, used };
+  }
+
+  /**
+   * Sets apart the messages that a step only carries on. A participant that takes a message and sends an equal one to
+   * somebody else has received it.
+   */
+  #separateMoves(move: Move, changes: readonly LetterChange[]) {
+    const { step } = move;
+    const own = step.lane?.value ?? this.#participantsIn(step)[0] ?? this.#findChosenKey(move);
+    const removed: Letter[] = [];
+    const added = changes.flatMap(({ letter, count }) => repeat(count, letter));
+    const moved: MovedMessage[] = [];
+    for (const letter of changes.flatMap((change) => repeat(-change.count, change.letter))) {
+      const from = eventOf("send", letter);
+      const isAuthor = letter.author === laneOf(step) || letter.author === formatDatum(own ?? null);
+      const isOnItsWay = ({ receiver }: Letter): boolean =>
+        own === undefined || (receiver !== undefined && [letter.receiver, own].some((end) => isEqual(end, receiver)));
+      const copy = added.find(
+        (each) => isEqual(each.message, letter.message) && (isAuthor || (hasFields(each.message) && isOnItsWay(each))),
+      );
+      const isForOther = letter.receiver !== undefined && !isEqual(letter.receiver, own);
+      const isReceiverNamed = step.bindings.some(({ value }) => isEqual(value, letter.receiver));
+      const isCarrier = isAuthor || (own === undefined && !isReceiverNamed && isTransfer(move));
+      if (copy !== undefined) {
+        added.splice(added.indexOf(copy), 1);
+        copy.author = letter.author;
+        copy.readers.clear();
+        moved.push({ from, to: eventOf("send", copy) });
+      } else if (isForOther && isCarrier && isStoredElsewhere(letter, move)) {
+        this.hasExchange = true;
+        moved.push({ from });
+      } else removed.push(letter);
+    }
+    return { removed, added, moved };
+  }
+
+  /**
+   * Returns the messages that the step may be the first to use. Not every condition shows which ones it has `found`, so
+   * it may use all that are for it in a variable that it reads. That read is no sign if the step takes or adds a
+   * message there, and others are taken by removing them.
+   */
+  #takeUsed(
+    step: TraceStep,
+    changes: readonly LetterChange[],
+    found: readonly Letter[],
+    isForOther: (letter: Letter) => boolean,
+  ): SetEvent[] {
+    const mayRead = (channel: string): boolean =>
+      (this.#isTla || found.length === 0) &&
+      !((this.#consumed.has(channel) || !this.#isTla) && changes.some(({ letter }) => letter.channel === channel)) &&
+      (step.accesses?.some(({ kind, variable }) => kind === "read" && variable === channel) ?? this.#isTla);
+    const used = [...this.#unused].filter(
+      (letter) => found.includes(letter) || (!isForOther(letter) && mayRead(letter.channel)),
+    );
+    for (const letter of used) this.#unused.delete(letter);
+    return used.map((letter) => eventOf("send", letter));
   }
 
   /**
@@ -223,7 +313,7 @@ class StepReader {
   #isUnread({ channel, message }: Letter, step: TraceStep, isReply: boolean): boolean {
     const named = [...step.arguments, ...step.bindings.map(({ value }) => value)];
     if (named.some((value) => isEqual(value, message))) return false;
-    if (this.#findBound(step).some((other) => other.channel === channel)) return true;
+    if (this.#findBound(step).some((other) => this.#isTla || other.channel === channel)) return true;
     const isUse = ({ kind, variable, isOfEmptiness }: StepAccess): boolean =>
       kind === "read" && variable === channel && (isReply || !isOfEmptiness);
     return step.accesses !== undefined && !step.accesses.some(isUse) && !this.#hasWord(step, "receives");
@@ -237,8 +327,7 @@ class StepReader {
     const sender = commonEnd(added, "sender");
     if (first === undefined) {
       const end = taken.length > 0 ? (receiver ?? sender) : (sender ?? receiver);
-      if (end !== undefined || !this.#isTla) return end;
-      return this.#slots.size > 0 ? this.#findWrittenIndex(move) : findChosenKey(move);
+      return end ?? this.#findChosenKey(move);
     }
     if (taken.length > 0 && isNamed(receiver)) return receiver;
     if (taken.length === 0 && isNamed(sender) && isEqual(first, commonEnd(added, "receiver"))) return sender;
@@ -246,25 +335,23 @@ class StepReader {
     const used = [...taken, ...found];
     const isSender = used.length > 0 && used.every(({ author }) => author === formatDatum(first));
     if (!isSender || isEqual(sender, first) || isEqual(receiver, first)) return first;
-    if (receiver !== undefined && (taken.length > 0 || isNamed(receiver))) return receiver;
     const written = this.#findWrittenKeys(move);
+    // Without a sign of the receiver, the sender may have taken its message back, or passed it on in another form.
+    const isReceipt =
+      !this.#isTla || this.#hasWord(move.step, "receives") || written.some((key) => isEqual(key, receiver));
+    if (receiver !== undefined && taken.length > 0) return isReceipt ? receiver : first;
+    if (receiver !== undefined && isNamed(receiver)) return receiver;
     if (written.some((key) => isEqual(key, first)) && !this.#hasWord(move.step, "receives")) return first;
     return others.find((other) => written.some((key) => isEqual(key, other)));
   }
 
-  /** Returns the index at which the action writes, if in all its steps that is the same name or field of a message. */
-  #findWrittenIndex(move: Move): Datum | undefined {
-    const { name: action } = move.step;
-    if (!this.#indexNames.has(action)) {
-      const [names = [], ...others] = this.#moves.flatMap((other) => {
-        const keys = other.step.name === action ? this.#findWrittenKeys(other) : [];
-        const matching = namedValuesOf(other.step).filter(([, value]) => keys.some((key) => isEqual(key, value)));
-        return keys.length === 0 ? [] : [matching.map(([name]) => name)];
-      });
-      const common = names.filter((name) => others.every((each) => each.includes(name)));
-      this.#indexNames.set(action, common.find(mayNameParticipant));
-    }
-    return namedValuesOf(move.step).find(([name]) => name === this.#indexNames.get(action))?.[1];
+  /** Returns the `p` of `Enter == \E p \in Proc : …`, if it is a key of a variable and not named like data. */
+  #findChosenKey({ step, before }: Move): Datum | undefined {
+    const [first] = step.bindings;
+    if (!this.#isTla || first === undefined || !mayBeParticipant(first.value)) return undefined;
+    if (this.#isData(first.value) || isNameOfData(first.name) || hasWord(first.name, "boundData")) return undefined;
+    const isKey = before.some((value) => entriesOf(value).some(([key]) => isEqual(key, first.value)));
+    return isKey ? first.value : undefined;
   }
 
   /** Returns the keys at which the step changes functions that hold no messages. */
@@ -301,9 +388,14 @@ class StepReader {
   }
 
   #participantsIn(step: TraceStep): readonly Datum[] {
-    const isMessage = (value: Datum): boolean => hasFields(value) && this.#letters.has(formatDatum(value));
-    const isData = (value: Datum): boolean => isMessage(value) || this.#contents.has(formatDatum(value));
-    return participantsIn(step).filter((value) => step.kind === "label" || !isData(value));
+    return participantsIn(step).filter((value) => step.kind === "label" || !this.#isData(value));
+  }
+
+  #isData(value: Datum): boolean {
+    const text = formatDatum(value);
+    return (
+      (hasFields(value) && this.#letters.has(text)) || this.#contents.has(text) || this.#peers?.has(text) === false
+    );
   }
 
   /** A number or a plain name in a box could be equal to an argument by chance, so it does not count. */
@@ -352,11 +444,15 @@ function findReceiverKey({ name, isNamed, initial, changes }: MessageVariable, m
   );
 }
 
-/** Returns the names that a step binds, and the fields of its messages, as far as they can be participants. */
-function namedValuesOf({ arguments: values, bindings, witnesses = [] }: TraceStep) {
-  const fields = [...values, ...[...bindings, ...witnesses].map(({ value }) => value)].flatMap(fieldsOf);
-  const named = [...bindings.map(({ name, value }) => [name, value] as const), ...fields];
-  return named.filter(([, value]) => mayBeParticipant(value) && !hasFields(value));
+/** True if a step changes nothing but the two variables between which a message may move. */
+function isTransfer({ before, after }: Move): boolean {
+  return after.filter((value, slot) => !isEqual(value, before[slot])).length === 2;
+}
+
+/** True if another variable gains the message, also within a larger value. A number could be equal by chance. */
+function isStoredElsewhere({ message }: Letter, { before, after }: Move): boolean {
+  const count = (value: Datum | undefined): number => JSON.stringify(value).split(JSON.stringify(message)).length;
+  return typeof message === "object" && after.some((value, slot) => count(value) > count(before[slot]));
 }
 
 /** Returns the sender or the receiver that all these messages name. */

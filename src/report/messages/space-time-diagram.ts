@@ -7,9 +7,10 @@ import { partsOf } from "../state.js";
 import { formatMailbox } from "../step.js";
 import { keysOf } from "../untyped-values.js";
 import { formatDatum } from "../values.js";
-import { Actors, SYSTEM } from "./diagram-actors.js";
+import { Actors } from "./diagram-actors.js";
 import { formatContent, type IsAtEnd, labelMessage } from "./message-label.js";
-import { findSetMessages, type SetEvent } from "./set-messages.js";
+import { SYSTEM } from "./parties.js";
+import { findSetMessages, type MovedMessage, type SetEvent } from "./set-messages.js";
 import { laneOf } from "./step-lane.js";
 
 /*
@@ -50,6 +51,7 @@ export interface DiagramStep {
   readonly actor: string | undefined;
   /** Those of `step.messages`, then those of messages in variables. */
   readonly arrows: readonly Arrow[];
+  readonly moved?: readonly MovedMessage[] | undefined;
 }
 
 export interface SpaceTimeDiagram {
@@ -61,6 +63,8 @@ export interface SpaceTimeDiagram {
    */
   readonly steps: readonly (DiagramStep | undefined)[];
   /** Messages that are neither received nor lost. */
+  readonly unreceived: readonly Arrow[];
+  /** Those of them that cannot have enabled a step. */
   readonly inTransit: readonly Arrow[];
   /** The variables that hold messages, apart from channels, as indices into `Trace.variables`. */
   readonly slots: readonly number[];
@@ -84,7 +88,9 @@ export function drawSpaceTime(
   const actors = new Actors(trace, moves, meanings, receivers);
   const messages = new Messages([...listInitialMessages(trace), ...initial]);
   const transfers = moves.map(({ step, state }, at) => {
-    const { events = [], duplicates = [] } = meanings[at] ?? {};
+    const { events = [], duplicates = [], moved = [], used = [] } = meanings[at] ?? {};
+    for (const event of used) messages.use(event);
+    for (const each of moved) messages.move(each);
     for (const event of duplicates) messages.duplicate(event);
     return [...step.messages, ...events].map((event) => messages.transfer(event, actors.ofStep[at], state + 1));
   });
@@ -96,15 +102,18 @@ export function drawSpaceTime(
       step,
       actor: actors.ofStep[at],
       arrows: (transfers[at] ?? []).map((each) => arrowOf(each, actors, consumed)),
+      moved: meanings[at]?.moved,
     };
-  const inTransit = messages.inTransit().map((message) => arrowOf({ kind: "send", message }, actors, consumed));
+  const left = messages.inTransit();
+  const unreceived = left.map((message) => arrowOf({ kind: "send", message }, actors, consumed));
+  const inTransit = unreceived.filter((_, at) => !left[at]?.isUsed);
   const taken = steps.filter((step) => step !== undefined);
-  const ends = [...taken.flatMap(({ arrows }) => arrows), ...inTransit].flatMap(({ from, to }) => [from, to]);
+  const ends = [...taken.flatMap(({ arrows }) => arrows), ...unreceived].flatMap(({ from, to }) => [from, to]);
   const names = new Set([...taken.flatMap(({ actor }) => actor ?? []), ...ends]);
   for (const name of idle) names.add(actors.columnOf(name));
   const participants = actors.sort(names.size === 0 ? [SYSTEM] : [...names]);
   const nameOf = actors.nameOf.bind(actors);
-  return mergeMailboxes({ participants, steps, inTransit, slots, aliases: actors.aliases, nameOf });
+  return mergeMailboxes({ participants, steps, unreceived, inTransit, slots, aliases: actors.aliases, nameOf });
 }
 
 /** Returns a function that gives the lane of a step in this trace's diagram, also of a blocked or enabled step. */
@@ -119,7 +128,7 @@ export function laneFinder(trace: Trace): (step: TraceStep) => string {
 }
 
 /** Removes the column of a mailbox if exactly one participant receives from it. Its arrows then end there. */
-function mergeMailboxes({ participants, steps, inTransit, ...rest }: SpaceTimeDiagram): SpaceTimeDiagram {
+function mergeMailboxes({ participants, steps, unreceived, inTransit, ...rest }: SpaceTimeDiagram): SpaceTimeDiagram {
   const received = steps.flatMap((step) => step?.arrows ?? []).filter(({ kind }) => kind === "receive");
   const byMailbox = groupBy(received, ({ mailbox }) => mailbox);
   const owners = new Map([...byMailbox].map(([mailbox, arrows]) => [mailbox, new Set(arrows.map(({ to }) => to))]));
@@ -139,6 +148,7 @@ function mergeMailboxes({ participants, steps, inTransit, ...rest }: SpaceTimeDi
   return {
     participants: participants.filter((column) => ownerOf(column) === column),
     steps: steps.map((step) => step && { ...step, arrows: step.arrows.map(redirect) }),
+    unreceived: unreceived.map(redirect),
     inTransit: inTransit.map(redirect),
     ...rest,
   };
@@ -175,7 +185,9 @@ interface SentMessage {
   /** Number of the state after the sending step, from 1. */
   readonly sent: number | undefined;
   receiver: string | undefined;
-  isLost: boolean;
+  /** True if it is lost, or has left its box in another way than by being received. */
+  isGone: boolean;
+  isUsed?: true;
 }
 
 interface MessageTransfer {
@@ -201,7 +213,7 @@ class Messages {
     if (kind === "send") return { kind, message: this.#add(event, actor, state) };
     const message = this.#findOldest(event);
     if (kind === "lose") {
-      message.isLost = true;
+      message.isGone = true;
       return { kind, message };
     }
     message.receiver ??= actor;
@@ -212,6 +224,17 @@ class Messages {
   duplicate(event: MessageEvent): void {
     const { sender, sent } = this.#findOldest(event);
     this.#add(event, sender, sent);
+  }
+
+  /** The message keeps its sender. */
+  move({ from, to }: MovedMessage): void {
+    const message = this.#findOldest(from);
+    message.isGone = true;
+    if (to !== undefined) this.#add(to, message.sender, message.sent);
+  }
+
+  use(event: MessageEvent): void {
+    for (const message of this.#equal.get(identify(event)) ?? []) message.isUsed = true;
   }
 
   inTransit(): readonly SentMessage[] {
@@ -237,11 +260,11 @@ function identify({ channel, key, message }: MessageEvent): string {
 }
 
 function createMessage(event: MessageEvent, sender?: string, sent?: number): SentMessage {
-  return { event, sender, sent, receiver: undefined, isLost: false };
+  return { event, sender, sent, receiver: undefined, isGone: false };
 }
 
-function isInTransit({ receiver, isLost }: SentMessage): boolean {
-  return receiver === undefined && !isLost;
+function isInTransit({ receiver, isGone }: SentMessage): boolean {
+  return receiver === undefined && !isGone;
 }
 
 /** `consumed`: the channels and variables from which some step removes a message. */

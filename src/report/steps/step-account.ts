@@ -1,11 +1,14 @@
 import type { Datum } from "../../engine/datum.js";
 import { isOfMemory } from "../../engine/memory/buffers.js";
 import type { Trace, TraceStep } from "../../engine/result.js";
+import { formatContent } from "../messages/message-label.js";
+import type { MovedMessage } from "../messages/set-messages.js";
 import type { Arrow, DiagramStep, SpaceTimeDiagram } from "../messages/space-time-diagram.js";
-import { hasForm, isEqual } from "../plain-data.js";
+import { joinWords } from "../phrases.js";
+import { groupBy, hasForm, isEqual } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { listChanges, type StateChange } from "../state-changes.js";
-import { findKeptCopies, hasReadsInSentence } from "../step.js";
+import { findKeptCopies, formatMailbox, hasReadsInSentence } from "../step.js";
 import { isCompound } from "../untyped-values.js";
 import { isShort } from "./differences.js";
 import { findMissedWrites, type MissedWrite } from "./missed-writes.js";
@@ -33,6 +36,8 @@ export interface StepAccount {
   /** The differences of the two states that neither the name nor the messages show, then writes that change nothing. */
   readonly changes: readonly StepChange[];
   readonly messages: readonly StepMessage[];
+  /** `moves Ping from outbox to wire` */
+  readonly moves: readonly string[];
   readonly races: readonly Race[];
   readonly missed?: readonly MissedWrite[] | undefined;
   /** The reads and assignments in the engine's words. No state has the values that a failing step has assigned. */
@@ -97,14 +102,19 @@ export function lazyAccountsOf(trace: Trace, diagram: SpaceTimeDiagram): LazyAcc
   };
 }
 
-function accountOf(trace: Trace, state: number, { step, actor, arrows }: DiagramStep, slots: readonly number[]) {
+function accountOf(trace: Trace, state: number, taken: DiagramStep, slots: readonly number[]) {
+  const { step, actor, arrows, moved = [] } = taken;
   const [before, after] = valuesAround(trace, state);
   const copies = after === undefined ? [] : findKeptCopies(trace, before, after, step);
   const messages = arrows.map((arrow, at): StepMessage => {
     return { ...arrow, isInVariable: at >= step.messages.length, hasCopy: copies[at] === true };
   });
-  const messagesIn = ({ slot }: Place): readonly StepMessage[] =>
-    slots.includes(slot) ? messages.filter(({ channel }) => channel === trace.variables[slot]?.name) : [];
+  const carried = moved.flatMap(({ from, to }) => (to === undefined ? [] : [from, to]));
+  const messagesIn = ({ slot }: Place): readonly { readonly isKept?: boolean }[] => {
+    const isThere = ({ channel }: { readonly channel: string }): boolean => channel === trace.variables[slot]?.name;
+    const isUnclear = moved.some(({ from, to }) => to === undefined && isThere(from));
+    return slots.includes(slot) && !isUnclear ? [...messages, ...carried].filter(isThere) : [];
+  };
   // A message is an element of a collection, or a key of a bag. A set of numbers may be no mailbox after all.
   const isMessage = (change: StepChange): boolean =>
     messagesIn(change).some(({ isKept }) => !isKept) &&
@@ -119,12 +129,22 @@ function accountOf(trace: Trace, state: number, { step, actor, arrows }: Diagram
     reads: readsOf(trace, step, before).filter((read) => messagesIn(read).length === 0),
     changes: changes.filter((change) => !isMessage(change)),
     messages,
+    moves: formatMoves(moved),
     effects: effectsOf(trace, step, before).filter(
       ({ target }) => target === undefined || messagesIn(target).length === 0,
     ),
     isFailing: after === undefined,
     omitted: trace.omitted ?? 0,
   };
+}
+
+function formatMoves(moved: readonly MovedMessage[]): string[] {
+  const boxOf = ({ channel, key }: MovedMessage["from"]): string => formatMailbox(channel, key);
+  const routes = moved.flatMap(({ from, to }) => (to ? { ...from, route: `from ${boxOf(from)} to ${boxOf(to)}` } : []));
+  return [...groupBy(routes, ({ route }) => route)].map(([route, own]) => {
+    const texts = own.map(({ message }) => formatContent(message, () => false));
+    return `moves ${joinWords(texts)} ${route}`;
+  });
 }
 
 /** A spec cannot narrate the loss by a channel. So among sentences, that step gets one too. */

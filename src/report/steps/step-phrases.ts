@@ -39,7 +39,7 @@ export function phrasesOf(account: StepAccount): readonly Phrase[] {
     ...messages.filter(({ kind }) => kind !== "send"),
     ...effects.map(({ kind, text }): Phrase => ({ kind: kind === "read" ? kind : "change", text })),
     ...ofKind("read", isWorded ? [] : formatReads(account)),
-    ...ofKind("change", formatWaitingWrites(account.step)),
+    ...ofKind("change", [...formatWaitingWrites(account.step), ...account.moves]),
     ...changePhrasesOf({ ...account, changes }),
     ...messages.filter(({ kind }) => kind === "send"),
     ...ofKind("call", formatCalls(account.step)),
@@ -80,7 +80,8 @@ export function formatEffects(account: StepAccount): string[] {
   if (account.sentence !== undefined) return [];
   const { effects, changes } = splitEffects(account);
   const others = changePhrasesOf({ ...account, changes }).map(({ text }) => text);
-  return [...formatCalls(account.step), ...joinReads(effects), ...formatWaitingWrites(account.step), ...others];
+  const { step, moves } = account;
+  return [...formatCalls(step), ...joinReads(effects), ...formatWaitingWrites(step), ...moves, ...others];
 }
 
 /** Returns a text for each missed write, or one for all races: `steps 2 and 5 read registry before this write`. */
