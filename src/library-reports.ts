@@ -5,18 +5,19 @@ import type { Outline } from "./engine/outline.js";
 import type { Remark } from "./engine/remark.js";
 import type { CheckResult, Trace } from "./engine/result.js";
 import type { SimulationResult } from "./engine/simulation-result.js";
+import { chooseColumns } from "./explore/tabulate.js";
 import { formatFigure } from "./pictures/figures.js";
 import { adviseOnSize } from "./report/advice/large-search.js";
 import { formatDiagnostics as formatAsText, formatDiagnosticsJson } from "./report/diagnostics.js";
 import { formatForTool, formatResult, formatSimulationResult, selectionOf } from "./report/formats/format-result.js";
 import {
+  columnFormats,
   type FigureFormat,
   isFigureFormat,
   isOfKind,
   type ReportFormat,
   reportFormats,
   simulationFormats,
-  tableFormats,
   traceFormats,
 } from "./report/formats/formats.js";
 import { sanitize } from "./report/printable-text.js";
@@ -41,7 +42,7 @@ export interface FormatTraceOptions<Format = Exclude<ReportFormat, "json">> exte
   readonly full?: boolean | undefined;
   /** One column for each participant. Default: if there are messages. */
   readonly lanes?: boolean | undefined;
-  /** The columns of `markdown` and `csv`: names and expressions. Default: all that changes. */
+  /** The only values in `text`, `markdown` and `csv`: names and expressions. Default: all that changes. */
   readonly columns?: readonly string[] | undefined;
   /** The model of the trace. The format `svg` and expressions in `columns` need it. */
   readonly model?: Outline | undefined;
@@ -64,8 +65,8 @@ const TRACE_OPTIONS = ["format", "color", "full", "lanes", "columns", "model", "
 
 function vetOptions(options: FormatTraceOptions<string>, known: readonly string[]): void {
   refuseUnknownOptions(options, known);
-  if (options.columns !== undefined && !isOfKind(options.format, "table"))
-    warnNoEffect(options, "columns", `it needs the format ${tableFormats.map((name) => `"${name}"`).join(" or ")}`);
+  if (options.columns !== undefined && !columnFormats.includes(options.format ?? "text"))
+    warnNoEffect(options, "columns", `it needs the format ${columnFormats.map((name) => `"${name}"`).join(" or ")}`);
 }
 
 function formatAsFigure(
@@ -80,6 +81,17 @@ function formatAsFigure(
     const what = isOfKind(format, "picture") ? `the format ${format}` : "a column that is an expression";
     throw new RangeError(`${what} needs the option \`model\``);
   });
+}
+
+function columnsOf(
+  shown: CheckResult | SimulationResult | Trace,
+  { format = "text", columns = [], model }: FormatTraceOptions<unknown>,
+) {
+  const loadModel = (): Outline => {
+    if (model === undefined) throw new RangeError("a column that is an expression needs the option `model`");
+    return model;
+  };
+  return { chosenColumns: format === "text" ? chooseColumns(shown, columns, loadModel) : undefined };
 }
 
 function displayOf({ color, full = false, lanes, model }: FormatTraceOptions<unknown>) {
@@ -102,7 +114,7 @@ export function formatReport(result: CheckResult | SimulationResult, options: Fo
   return inLanguage(result.language, () => {
     const { model, source = model?.source, claims, why, warnings } = options;
     vetOptions(options, [...TRACE_OPTIONS, "source", "claims", "why", "warnings"]);
-    const display = { ...displayOf(options), source, warnings };
+    const display = { ...displayOf(options), ...columnsOf(result, options), source, warnings };
     if ("runs" in result) {
       const format = formatOf(options, simulationFormats);
       if (isFigureFormat(format)) return formatAsFigure(figureOf(result), format, options);
@@ -130,7 +142,8 @@ export function formatTrace(trace: Trace, options: FormatTraceOptions = {}): str
     vetOptions(options, TRACE_OPTIONS);
     const format = formatOf(options, traceFormats);
     if (isFigureFormat(format)) return formatAsFigure({ trace }, format, options);
-    if (format === "text") return `${formatTraceLines(trace, displayOf(options)).join("\n")}\n`;
+    if (format === "text")
+      return `${formatTraceLines(trace, { ...displayOf(options), ...columnsOf(trace, options) }).join("\n")}\n`;
     return formatForTool({ title: "trace", trace }, format, "", options.model?.allReceivers);
   });
 }

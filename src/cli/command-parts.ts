@@ -1,5 +1,5 @@
 import { Command, Option } from "commander";
-import { formats, tableFormats } from "../report/formats/formats.js";
+import { columnFormats, formats } from "../report/formats/formats.js";
 import type { ExitStatus } from "./exit-status.js";
 import {
   collect,
@@ -58,11 +58,11 @@ export const formatOption = (choices: readonly string[] = formats): Option =>
 
 export function addTableOptions(command: Command): Command {
   return addTraceOptions(command)
-    .option("--column <expr>", "put this in a table; can be repeated (default: what changes)", collectNames)
+    .option("--column <expr>", "show only this; can be repeated (default: what changes)", collectNames)
     .hook("preAction", () => {
       const { column, format } = command.opts();
-      if (column === undefined || tableFormats.includes(format)) return;
-      const needed = tableFormats.map((name) => `'--format ${name}'`).join(" or ");
+      if (column === undefined || columnFormats.includes(format)) return;
+      const needed = columnFormats.map((name) => `'--format ${name}'`).join(" or ");
       command.error(`error: option '--column' needs ${needed}`);
     });
 }

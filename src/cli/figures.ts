@@ -1,13 +1,16 @@
 import { Source } from "../base/source.js";
 import { editFiles } from "../engine/crash-caveat.js";
 import type { Outline } from "../engine/outline.js";
-import { ColumnError, refuseWrongColumns } from "../explore/tabulate.js";
+import type { CheckResult } from "../engine/result.js";
+import type { SimulationResult } from "../engine/simulation-result.js";
+import { ColumnError, chooseColumns, refuseWrongColumns } from "../explore/tabulate.js";
 import type { Run } from "../node/saved-run.js";
 import { formatFigure, needsModel } from "../pictures/figures.js";
 import { NoSceneError } from "../pictures/scene/scene.js";
 import { formatDiagnostics } from "../report/diagnostics.js";
 import type { FigureFormat } from "../report/formats/formats.js";
 import { type Figure, figureOf } from "../report/titled-traces.js";
+import type { ChosenColumns } from "../report/trace.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 
 export interface ColumnOptions {
@@ -56,6 +59,19 @@ export function printFigure(
     if (figure === undefined) writeError("There is no trace to show.\n");
     else writeOut(formatFigure(figure, format, column, loadModel));
   });
+}
+
+/** Evaluates `--column` for a text. After an error, which it prints, `isRight` is false and the text has no columns. */
+export function columnsForText(
+  result: CheckResult | SimulationResult,
+  { format, column = [] }: ColumnOptions & { readonly format: string },
+  loadModel: () => Outline,
+) {
+  let chosenColumns: ChosenColumns | undefined;
+  const isRight = reportRefusal(() => {
+    if (format === "text") chosenColumns = chooseColumns(result, column, loadModel);
+  });
+  return { chosenColumns, isRight };
 }
 
 function reportRefusal(act: () => void): boolean {

@@ -20,7 +20,7 @@ import { figureOf } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { limitAssumptions, loadFile } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { acceptColumns, type ColumnOptions, printFigure } from "./figures.js";
+import { acceptColumns, type ColumnOptions, columnsForText, printFigure } from "./figures.js";
 import { onSlowdown } from "./progress.js";
 import { Interrupt } from "./supervisor/interrupt.js";
 import { sendFailures } from "./supervisor/supervision.js";
@@ -81,13 +81,15 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
   interrupt.release();
   const warnings = withoutAccepted(diagnostics, command.pluscal);
   const { source, allReceivers: receivers } = model;
-  const display = { ...command, warnings, style: styleFor(process.stdout), source, receivers };
+  const { chosenColumns, isRight } = columnsForText(result, command, () => model);
+  const display = { ...command, chosenColumns, warnings, style: styleFor(process.stdout), source, receivers };
   if (isFigureFormat(format)) {
     const style = styleFor(process.stderr);
     if (hasNoInitialState(result)) writeError(formatSimulation(result, { ...display, style }));
     else writeError(`${formatVerdict(result, style).join("\n")}\n`);
     if (!printFigure(figureOf(result), format, command, () => model)) return status.wrong;
   } else writeOut(formatSimulationResult(result, format, display));
+  if (!isRight) return status.wrong;
   if (result.status === "fails") return status.fails;
   if (hasNoInitialState(result) || checksNoClaim(result)) return status.incomplete;
   const isNamedClaimUnchecked = claims !== undefined && !coversClaims(result);

@@ -10,7 +10,7 @@ import type { TraceDisplay } from "../report/trace.js";
 import { useLanguage } from "../report/values.js";
 import { printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
-import { type ColumnOptions, printFigure } from "./figures.js";
+import { type ColumnOptions, columnsForText, printFigure } from "./figures.js";
 import { formatHtml } from "./format-html.js";
 import { compileAnySaved, compileSaved } from "./saved-model.js";
 import { styleFor, writeOut } from "./terminal.js";
@@ -36,7 +36,12 @@ export async function runTrace(path: string, { format, ...display }: TraceComman
   const hasChannels = listTraces(result).some(({ trace }) => trace.variables.some(({ role }) => role === "channel"));
   const isWorded = format === "text" || format === "mermaid";
   const hasModel = isWorded && result.language !== "tla" && (result.model !== undefined || hasAdvice || hasChannels);
+  const { chosenColumns, isRight } = await withModel(path, run, { isNeeded: display.column !== undefined }, (load) =>
+    columnsForText(result, { ...display, format }, load),
+  );
+  if (!isRight) return status.wrong;
   const options = {
+    chosenColumns,
     style: styleFor(process.stdout),
     ...display,
     source,
@@ -67,15 +72,26 @@ async function printRunFigure(
 ): Promise<ExitStatus> {
   const [figure] = listTraces(run.result);
   if (figure === undefined) throw noTrace(path);
-  const mayNeedModel = needsModel(format, columns.column ?? []);
-  const compilation = mayNeedModel ? (await compileAnySaved(run.source.name, run)).compilation : undefined;
+  const isNeeded = needsModel(format, columns.column ?? []);
+  const isPrinted = await withModel(path, run, { isNeeded }, (load) => printFigure(figure, format, columns, load));
+  return isPrinted ? status.holds : status.wrong;
+}
+
+/** Calls a function that may load the model of a run, if it `isNeeded`. */
+async function withModel<T>(
+  path: string,
+  run: Run,
+  { isNeeded }: { readonly isNeeded: boolean },
+  use: (loadModel: () => Outline) => T,
+): Promise<T> {
+  const compilation = isNeeded ? (await compileAnySaved(run.source.name, run)).compilation : undefined;
   const loadModel = (): Outline => {
     if (compilation?.model !== undefined) return compilation.model;
     if (compilation !== undefined) printDiagnostics(compilation, "text");
     throw damagedRun(path, "its spec has errors");
   };
   try {
-    return printFigure(figure, format, columns, loadModel) ? status.holds : status.wrong;
+    return use(loadModel);
   } catch (error) {
     // The trace does not belong to the spec.
     throw error instanceof RangeError && !isStackOverflow(error) ? damagedRun(path, error.message) : error;

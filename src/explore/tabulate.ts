@@ -1,7 +1,9 @@
 import type { Diagnostic } from "../base/diagnostic.js";
 import type { Outline } from "../engine/outline.js";
-import type { Shown, Trace } from "../engine/result.js";
-import type { Figure } from "../report/titled-traces.js";
+import type { CheckResult, Shown, Trace } from "../engine/result.js";
+import type { SimulationResult } from "../engine/simulation-result.js";
+import { type Figure, listTraces } from "../report/titled-traces.js";
+import type { ChosenColumns } from "../report/trace.js";
 import { findColumns, groupOfExpression, listColumnGroups, selectChanging } from "../report/trace-columns.js";
 import { listRows, listUnchanged, type TraceTable } from "../report/trace-table.js";
 import { engineOf } from "./engine-of.js";
@@ -17,7 +19,8 @@ export class ColumnError extends RangeError {
 }
 
 /**
- * Returns the table of a trace. `chosen` has names and expressions; without any, the table has what changes.
+ * Returns the table of a trace. `chosen` has names and expressions; without any, the table has the fields
+ * of an `ALIAS`, or else what changes.
  * `loadModel` is called only for an expression.
  *
  * @throws ColumnError
@@ -31,6 +34,9 @@ export function tabulate(
   const all = listColumnGroups(trace);
   const rows = listRows({ trace, failing });
   if (chosen.length === 0 || trace.states.length === 0) {
+    const isAliased = trace.states.every(({ shows }) => shows[0]?.alias !== undefined);
+    const fields = isAliased ? listColumnGroups({ ...trace, variables: [] }) : [];
+    if (fields.length > 0) return { title, rows, groups: fields, unchanged: [] };
     const groups = selectChanging(all);
     return { title, rows, groups, unchanged: listUnchanged(all, groups) };
   }
@@ -38,6 +44,26 @@ export function tabulate(
     (text) => findColumns(all, text) ?? groupOfExpression(text, evaluateAlong(trace, text, loadModel())),
   );
   return { title, rows, groups, unchanged: [] };
+}
+
+/**
+ * Returns the columns for the text of each trace of a result; undefined if none are chosen. The trace of an edited copy
+ * of the spec gets none. Throws like `tabulate`.
+ */
+export function chooseColumns(
+  result: CheckResult | SimulationResult | Trace,
+  chosen: readonly string[],
+  loadModel: () => Outline,
+): ChosenColumns | undefined {
+  if (chosen.length === 0) return undefined;
+  return new Map(tracesOf(result).map((trace) => [trace, tabulate({ trace }, chosen, loadModel).groups]));
+}
+
+function tracesOf(result: CheckResult | SimulationResult | Trace): Trace[] {
+  if ("variables" in result) return [result];
+  if (!("runs" in result)) return listTraces(result).map(({ trace }) => trace);
+  const failures = listTraces({ ...result, ...result.shortened, constraints: [] }).map(({ trace }) => trace);
+  return [...failures, ...(result.earlierSamples ?? []), ...(result.sample ? [result.sample] : [])];
 }
 
 /**

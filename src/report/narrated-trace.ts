@@ -1,12 +1,13 @@
 import { cached } from "../base/cached.js";
 import type { Datum } from "../engine/datum.js";
-import type { ShowLine, Trace, TraceState } from "../engine/result.js";
+import type { ShowLine, Trace, TraceState, TraceVariable } from "../engine/result.js";
 import { isInScope } from "../engine/scopes.js";
 import { groupBy, hasForm, isSameDatum } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { isNone, isSparseMap } from "./sparse-maps.js";
 import { formatStateLines, formatValueLines, partsInScope, partsOf } from "./state.js";
 import { formatActor } from "./step.js";
+import type { InitialValues } from "./steps/initial-values.js";
 import { formatDatum } from "./values.js";
 
 /* What the text of a trace leaves to `--full`. It leaves more if the spec has sentences for its steps. */
@@ -58,16 +59,34 @@ function differByOne(one: Datum | undefined, other: Datum): boolean {
   return typeof one === "number" && typeof other === "number" && Math.abs(one - other) === 1;
 }
 
-/** Returns the values of an initial state, without labels, empty mailboxes, functions to `none` and loop counters. */
-export function listInitialValues(trace: Trace, { values }: TraceState, counters: ReadonlySet<number>): string[] {
+/**
+ * Returns the values of an initial state, without labels, empty mailboxes, functions to `none` and loop counters.
+ * `brief` shortens the variables of a large state.
+ */
+export function listInitialValues(
+  trace: Trace,
+  { values }: TraceState,
+  counters: ReadonlySet<number>,
+  brief?: InitialValues,
+): string[] {
   // TLA+ declares neither labels nor mailboxes, and they can begin with any value.
-  if (trace.language === "tla") return formatStateLines(trace, values).map(({ text }) => text);
+  if (trace.language === "tla") {
+    const isControl = (each?: TraceVariable) => !brief || (each?.processes ?? each?.isStack ?? each?.procedure);
+    const control = { ...trace, variables: trace.variables.filter(isControl) };
+    const ofControl = values.filter((_, slot) => isControl(trace.variables[slot]));
+    return [
+      ...formatStateLines(control, ofControl).map(({ text }) => text),
+      ...trace.variables.flatMap((each, slot) =>
+        brief && !isControl(each) ? brief.list(each.name, values[slot] ?? null) : [],
+      ),
+    ];
+  }
   return trace.variables.flatMap((variable, slot) => {
     const value = values[slot] ?? null;
     const { role, name } = variable;
     if (!isInScope(variable, trace, values)) return [];
     if (role === "pc" || counters.has(slot) || (hasForm(value, "function") && isNone(value))) return [];
-    if (role === "variable") return formatInitialValue(sanitize(name), value);
+    if (role === "variable") return brief?.list(name, value) ?? formatInitialValue(sanitize(name), value);
     const parts = partsInScope(trace, slot, values).filter(
       (part) => role === "local" || !isSameDatum(part.value, { seq: [] }),
     );

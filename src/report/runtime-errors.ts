@@ -18,7 +18,9 @@ export function formatFaultLines(
 ): string[] {
   const { style } = options;
   const states = trace.states.length;
-  const traceLines = formatTraceLines(trace, { ...options, choices, causes: fault.parts }, step);
+  // Outside a step, it is not known what the failing expression reads.
+  const claimReads = step && [];
+  const traceLines = formatTraceLines(trace, { ...options, choices, causes: fault.parts, claimReads }, step);
   const what = style.bad(isAssertion({ fault }) ? "An assertion fails" : "An error of the spec");
   const lines = [
     `${what} in ${formatDuring({ during, step })}${states === 0 ? "" : `, ${formatWhen(trace)}`}:`,

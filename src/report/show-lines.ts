@@ -1,13 +1,34 @@
-import type { Shown, TraceState } from "../engine/result.js";
+import type { ShowLine, Shown, Trace, TraceState } from "../engine/result.js";
 import { hasForm, isSameDatum } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { formatValueLines } from "./state.js";
 import { findChanges, formatChangeLines } from "./state-changes.js";
 import { formatSentence, formatStep } from "./step.js";
 import type { Style } from "./style.js";
+import type { ColumnGroup } from "./trace-columns.js";
 import { formatShown } from "./trace-table.js";
 
 type ShowValue = Exclude<Shown, { readonly said: string }>;
+
+/** Returns the trace with these columns in place of its `show` lines. */
+export function withColumns(trace: Trace, groups: readonly ColumnGroup[]): Trace {
+  const columns = groups.flatMap((group) => group.columns);
+  return withShows(trace, (_, at) => columns.map(({ name, values }) => ({ name, value: values[at] ?? null })));
+}
+
+/** Returns the trace with all fields of its `ALIAS`, if it has one. Like TLC, it has the variables where that fails. */
+export function withAlias(trace: Trace): Trace | undefined {
+  const hasFields = ({ shows }: TraceState): boolean => shows.some(({ alias }) => alias !== undefined);
+  if (trace.language !== "tla" || !trace.states.some(hasFields)) return undefined;
+  return withShows(trace, (state) => [
+    ...state.shows.map(({ name, value }) => ({ name, value })),
+    ...(hasFields(state) ? [] : trace.variables.map(({ name }, slot) => ({ name, value: state.values[slot] ?? null }))),
+  ]);
+}
+
+function withShows(trace: Trace, showsOf: (state: TraceState, at: number) => readonly ShowLine[]): Trace {
+  return { ...trace, states: trace.states.map((state, at) => ({ ...state, shows: showsOf(state, at) })) };
+}
 
 /** Formats the values of `show` declarations, and the step of a refined spec. After the first state, only changes. */
 export function formatShowLines(
@@ -17,10 +38,11 @@ export function formatShowLines(
   prefix = "show ",
 ): string[] {
   const abstractStep = after.seen === undefined ? [] : [formatAbstractStepLine(after.seen, style)];
-  const valueTexts = after.shows.flatMap(({ name, value }, at) => {
+  const valueTexts = after.shows.flatMap(({ name, value, alias }, at) => {
+    if (alias === "variable") return [];
     // Variables of an abstract spec have a dot in their name, and a `show` has none.
     const path = name.includes(".") ? sanitize(name) : prefix + sanitize(name);
-    const old = before?.shows[at]?.value;
+    const old = before?.shows[at]?.name === name ? before.shows[at].value : undefined;
     if (hasForm(value, "said")) {
       const isSilent = value.said === "" || isSameDatum(old, value);
       return isSilent ? [] : [style.faint(`${path}: `) + style.changed(sanitize(value.said))];

@@ -294,7 +294,8 @@ export function formatClaimBlock(
   const fair = formatFairnessLines(claim.trace, style, options.full);
   const { choices } = claim;
   const causes = group.flatMap((each) => (each.why ? [each.why, ...each.why.parts] : []));
-  const display = { ...options, marked, choices, explanation: claim.why, causes: claim.why && causes };
+  const claimReads = group.every(({ why }) => why?.reads) ? group.flatMap(({ why }) => why?.reads ?? []) : undefined;
+  const display = { ...options, marked, choices, explanation: claim.why, causes: claim.why && causes, claimReads };
   const [first = claim] = group;
   const traceText =
     first === claim

@@ -88,9 +88,10 @@ function createColumn(name: string, key: string, values: readonly Shown[]): Colu
 
 /** The lines of a `show` with parameters, such as `clock(1)`, form one group. */
 function listShowGroups({ states }: Trace, taken: ReadonlySet<string>): ColumnGroup[] {
-  // A step by hand lacks the variables of a refined spec, which come last.
-  const count = states.reduce((least, { shows }) => Math.min(least, shows.length), Infinity);
-  const lines = (states[0]?.shows ?? []).slice(0, count).map((show, at) => {
+  const lines = (states[0]?.shows ?? []).flatMap((show, at) => {
+    // A step by hand lacks the variables of a refined spec, and an `ALIAS` can fail in some states.
+    if (!states.every(({ shows }) => shows[at]?.name === show.name)) return [];
+    if (taken.has(show.name) && states.every(({ shows }) => shows[at]?.alias === "variable")) return [];
     const [, group = "", key = ""] = /^([^(]*)(.*)$/.exec(sanitize(show.name)) ?? [];
     return { group, key, values: states.map(({ shows }) => shows[at]?.value ?? null) };
   });

@@ -15,6 +15,7 @@ import type { State } from "../typed/interpreter/semantics/frame.js";
 import { Interpreter } from "../typed/interpreter/semantics/interpreter.js";
 import { programOf } from "../typed/interpreter/semantics/program.js";
 import { InterpretedSemantics } from "../typed/interpreter/temporal/semantics.js";
+import { AccessWalk } from "../typed/ir/analysis/accesses.js";
 import type { Type, Variable } from "../typed/ir/ir.js";
 import { listFullMailboxes } from "../typed/program/full-mailboxes.js";
 import type { Program } from "../typed/program/program.js";
@@ -77,8 +78,13 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     query: (text, kind) => queries.compile(text, kind),
     code: stepCodeOf(system, (step, executed) => executedSpans(model, step, executed)),
     listingAt: (label) => listingAt(label, model),
-    explain: (claim, state, isPassed) =>
-      explainPredicate(present(present(model.claims[claim]).predicate), system.frame(state), isPassed),
+    explain: (claim, state, isPassed) => {
+      const predicate = present(present(model.claims[claim]).predicate);
+      const slots = new Set<number>();
+      new AccessWalk(model, { access: ({ slot }) => slots.add(slot) }).visitExpr(predicate);
+      const reads = model.variables.flatMap(({ name }, slot) => (slots.has(slot) ? { variable: name, keys: [] } : []));
+      return { ...explainPredicate(predicate, system.frame(state), isPassed), reads };
+    },
     blocked: (state) => blockedIn(system.frame(state), undefined, undefined, system.draws),
     whyNoInitialState: () => blockedAtStart(program),
     temporal: () => new InterpretedSemantics(system, engineOf),

@@ -59,8 +59,8 @@ describe("the columns of a table", () => {
 
   it("warn in another format", async () => {
     const warnings: string[] = [];
-    await report(race, { format: "text", columns: ["P"], onWarning: (text) => warnings.push(text) });
-    expect(warnings).toEqual(['the option `columns` has no effect: it needs the format "markdown" or "csv"']);
+    await report(race, { format: "json", columns: ["P"], onWarning: (text) => warnings.push(text) });
+    expect(warnings).toEqual(['the option `columns` has no effect: it needs the format "text" or "markdown" or "csv"']);
   });
 
   it("split a large function only if few elements change", async () => {

@@ -40,7 +40,7 @@ const [MAX_CELLS, MAX_CELL, MAX_ROLE, LONG_VALUE, MAX_VALUE] = [8, 9, 24, 60, 20
  */
 export function rowsOf({ states, variables: declared }: Trace, cast: Cast, drawn: ReadonlySet<string>) {
   const lines = (states[0]?.shows ?? []).flatMap((line, at): Draft | [] => {
-    if (drawn.has(line.name)) return [];
+    if (drawn.has(line.name) || states.every(({ shows }) => shows[at]?.alias === "variable")) return [];
     const values = states.map(({ shows }) => shows[at]?.value);
     const owner = cast.actorOf(line.name, line.key);
     const isPhrase =

@@ -41,7 +41,8 @@ export type FigureFormat = FormatOfKind<"table" | "picture">;
 export type ReportFormat = Exclude<FormatOfKind<"result" | "trace"> | FigureFormat, "scene">;
 
 export const formats = Object.keys(FORMATS) as readonly Format[];
-export const tableFormats = formatsOfKind("table");
+/** The formats for which a user can choose the columns. */
+export const columnFormats: readonly string[] = ["text", ...formatsOfKind("table")];
 export const simulationFormats = formatsOfKind("result", "table", "picture");
 export const reportFormats = formatsOfKind("result", "trace", "table", "picture");
 /** The formats of a trace that comes without a result. */

@@ -168,7 +168,8 @@ const showsByState = new WeakMap<State, ReadonlyMap<string, Datum>>();
 /** Returns the value of each `show`. The lines of one with parameters make a function. A text becomes a name. */
 function showsOf(state: State): ReadonlyMap<string, Datum> {
   const shows = new Map<string, Datum>();
-  for (const [name, lines] of groupBy(state.shows, nameOf)) {
+  const added = state.shows.filter(({ alias }) => alias !== "variable");
+  for (const [name, lines] of groupBy(added, nameOf)) {
     const entries = lines.flatMap((line) => (line.key === undefined ? [] : [[line.key, datumOf(line)] as const]));
     shows.set(name, entries.length === 0 ? datumOf(lines[0]) : { function: entries });
   }

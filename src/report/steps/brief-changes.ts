@@ -4,7 +4,7 @@ import { formatKey } from "../values.js";
 import { formatSelector } from "./differences.js";
 import type { StepAccount, StepChange } from "./step-account.js";
 
-/* Shortens the changes that stand beside a sentence. */
+/* Shortens the changes that stand beside a sentence, or in a long trace. */
 
 /** Fewer equal writes keep their places. */
 const MIN_FOLDED = 3;
@@ -19,6 +19,13 @@ export function withBriefChanges(account: StepAccount): StepAccount {
     return own.length < MIN_FOLDED ? own : fold(own, isAlone);
   });
   return { ...account, changes };
+}
+
+/** Leaves the messages and the differences of the two states. A step that ends in an error has only its effects. */
+export function withChangesOnly(account: StepAccount): StepAccount {
+  if (account.isFailing) return account;
+  const changes = account.changes.filter(({ isIdle }) => !isIdle);
+  return { ...account, step: { ...account.step, effects: undefined }, changes, effects: [], races: [] };
 }
 
 /** Is equal for the same field of all elements of a variable. */

@@ -12,6 +12,7 @@ import { EvaluationFault } from "../../engine/transition-system.js";
 import { fromDatum, toDatum, ValueError } from "../values/index.js";
 import { callsOf } from "./calls.js";
 import { checkPostconditions } from "./conditions.js";
+import { readsOf } from "./explain/accesses.js";
 import { listingAt } from "./explain/listing.js";
 import { attempt } from "./explain/parts.js";
 import { explainConjuncts } from "./explain/predicate.js";
@@ -133,7 +134,9 @@ export function explainClaim(
   isPassed?: IsPassed,
 ): Explanation {
   load(machine, state, after);
-  return explainConjuncts(machine.evaluator, present(machine.claims[claim]).conjuncts, isPassed);
+  const { name, conjuncts } = present(machine.claims[claim]);
+  const formula = [...machine.spec.invariants, ...machine.spec.properties].find((each) => each.name === name);
+  return { ...explainConjuncts(machine.evaluator, conjuncts, isPassed), reads: formula && readsOf(formula.expr) };
 }
 
 function stateOf(machine: Machine, data: readonly Datum[]): State {

@@ -40,8 +40,7 @@ export function compileQuery(machine: Machine, text: string, kind: "value" | "co
 }
 
 /**
- * Compiles `ALIAS`. It shows the fields of the record, except those that repeat a variable. Primed variables have the
- * values of `after`.
+ * Compiles `ALIAS`. It shows the fields of the record. Primed variables have the values of `after`.
  */
 export function compileAlias(machine: Machine): (state: State, after?: State) => readonly ShowLine[] {
   const { evaluator, spec, heap } = machine;
@@ -56,11 +55,10 @@ export function compileAlias(machine: Machine): (state: State, after?: State) =>
       ({ message }) => ({ fault: message }),
     );
     if (typeof value !== "object" || value === null || !("record" in value)) return [{ name: alias.name, value }];
-    return value.record.flatMap(([name, field]) => {
+    return value.record.map(([name, field]) => {
       const own = state.values[spec.variables.findIndex((variable) => variable.name === name)];
-      if (own === undefined) return [{ name, value: field }];
-      const isSame = JSON.stringify(toDatum(heap, own)) === JSON.stringify(field);
-      return isSame ? [] : [{ name: `${alias.name}.${name}`, value: field }];
+      const isSame = own !== undefined && JSON.stringify(toDatum(heap, own)) === JSON.stringify(field);
+      return { name, value: field, alias: isSame ? "variable" : "field" };
     });
   };
 }

@@ -303,10 +303,15 @@ Sym == Permutations(P)`;
     expect(new Set([first, other, successors(2)[0]]).size).toBe(3);
   });
 
-  test("an alias shows its fields that are no variable, with primes for the next state", async () => {
+  test("an alias shows its fields, with primes for the next state", async () => {
     const units = counting("x' = x + 1", "Inv == x < 2\nShown == [x |-> x, gain |-> x' - x]");
     const { trace } = failed(await run(units, `${INIT_NEXT} INVARIANT Inv ALIAS Shown`));
-    expect(trace?.states.map(({ shows }) => shows)).toEqual([1, 1, 0].map((value) => [{ name: "gain", value }]));
+    expect(trace?.states.map(({ shows }) => shows)).toEqual(
+      [1, 1, 0].map((value, x) => [
+        { name: "x", value: x, alias: "variable" },
+        { name: "gain", value, alias: "field" },
+      ]),
+    );
   });
 });
 

@@ -1,7 +1,17 @@
 import type { Datum } from "../../../engine/datum.js";
+import type { Explanation } from "../../../engine/result.js";
 import type { Access } from "../../../engine/step-code.js";
 import type { Binder, Expr, ExprNode } from "../../core.js";
-import { bindersOf, childrenOf, type Evaluator, Level, part, setsOf, type Term } from "../../evaluate/index.js";
+import {
+  bindersOf,
+  childrenOf,
+  type Evaluator,
+  Level,
+  part,
+  reachedFrom,
+  setsOf,
+  type Term,
+} from "../../evaluate/index.js";
 import { kindOf, type Value } from "../../values/index.js";
 import { unfolded } from "../terms.js";
 import { attempt, datumOf, truthOf } from "./parts.js";
@@ -26,6 +36,22 @@ export function accessesOf(evaluator: Evaluator, evaluations: readonly Evaluatio
     if (assigns !== undefined && isChosen) finder.add("write", { slot: assigns, keys: [] });
   }
   return finder.found;
+}
+
+/** Returns what a formula can read in any state. A path ends before its first key that is not written out. */
+export function readsOf(formula: Expr): Explanation["reads"] {
+  const all = [...reachedFrom([formula])];
+  const inner = new Set(all.flatMap((expr) => (expr.kind === "apply" && writtenPathOf(expr) ? expr.function : [])));
+  const paths = all.flatMap((expr) => (inner.has(expr) ? [] : (writtenPathOf(expr) ?? [])));
+  return [...new Map(paths.map((path) => [JSON.stringify(path), path])).values()];
+}
+
+function writtenPathOf(expr: Expr): { variable: string; keys: readonly Datum[] } | undefined {
+  if (expr.kind === "call" && expr.target.kind === "variable") return { variable: expr.target.name, keys: [] };
+  if (expr.kind !== "apply" || (expr.key.kind !== "string" && expr.key.kind !== "integer")) return undefined;
+  const outer = writtenPathOf(expr.function);
+  const key = expr.key.kind === "string" ? { string: expr.key.value } : expr.key.value;
+  return outer && { ...outer, keys: [...outer.keys, key] };
 }
 
 /** A variable, or a part of it: `node[i].term`. */
