@@ -193,7 +193,7 @@ describe("a value that only travels in messages is no participant", () => {
   it("in TLA+", async () => {
     const config = "INIT Init NEXT Next CONSTANTS Buyer = {b1, b2} Price = {low, high} INVARIANT Unsold";
     const { columns, cards } = await castOf(tla(OFFER, config));
-    expect(columns).toEqual(["Offer", "b1", "b2", "Close"]);
+    expect(columns).toEqual(["b1", "b2", "system"]);
     expect(cards).toEqual(columns);
   });
 
