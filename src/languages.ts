@@ -19,6 +19,7 @@ export type {
   TlcState,
   TlcTrace,
   TlcView,
+  Violation,
 } from "./languages/tla/internal.js";
 
 // The mark lets a bundle drop this. The thread of a search needs only `loadTla`.

@@ -1,6 +1,6 @@
 import { isStackOverflow } from "../base/limits.js";
 import type { Outline } from "../engine/outline.js";
-import { damagedRun, noTrace } from "../node/errors.js";
+import { damagedRun, noTrace, replayOfSteps } from "../node/errors.js";
 import { loadRun, type Run } from "../node/saved-run.js";
 import { needsModel } from "../pictures/figures.js";
 import { formatResult, selectionOf } from "../report/formats/format-result.js";
@@ -29,6 +29,7 @@ export async function runTrace(path: string, { format, ...display }: TraceComman
   const [result, source] = [run.result, run.source];
   useLanguage(result.language);
   if (format === "html") return printPage(run);
+  if (format === "tlc") return printRunReplay(path, run);
   if (isFigureFormat(format)) return printRunFigure(path, run, format, display);
   // The evidence for a remark does not count: scripts take E0723 to mean that no verdict has a trace.
   if (isOfKind(format, "trace") && listTraces(result).length === 0) throw noTrace(path);
@@ -61,6 +62,14 @@ async function printPage(run: Run): Promise<ExitStatus> {
   if (compilation.model === undefined) printDiagnostics(compilation, "text");
   if (compilation.model === undefined) return status.wrong;
   writeOut(await formatHtml(run.source.name, compilation, options, run.result));
+  return status.holds;
+}
+
+async function printRunReplay(path: string, run: Run): Promise<ExitStatus> {
+  if (run.result.language !== "tla") throw replayOfSteps();
+  const { model } = (await compileAnySaved(run.source.name, run)).compilation;
+  if (model === undefined) throw damagedRun(path, "its spec has errors");
+  if (!(await (await import("./tlc/replay.js")).printReplay(run.result, model))) throw noTrace(path);
   return status.holds;
 }
 

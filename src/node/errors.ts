@@ -308,6 +308,10 @@ export function optionOfOtherLanguage(option: string, language: LanguageName, hi
   return callError("E0770", `\`${option}\` is for ${own}, not for ${other}`, hint);
 }
 
+export function replayOfSteps(): CallError {
+  return optionOfOtherLanguage("--format tlc", "tla", "TLC cannot read such a spec; `--format itf` exports its trace");
+}
+
 export function deadlockNotChecked(): CallError {
   const hint = "remove `--no-deadlock`, or `CHECK_DEADLOCK FALSE` from the configuration";
   return callError("E0732", "`deadlock` is no claim: the check for deadlock is turned off", hint);

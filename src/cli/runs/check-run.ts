@@ -3,7 +3,7 @@ import { languageOfFile } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import { filesOf } from "../../node/compile-file.js";
-import { CallError, onlyForSteps } from "../../node/errors.js";
+import { CallError, onlyForSteps, replayOfSteps } from "../../node/errors.js";
 import { refuseOutput, SAVED_RUN } from "../../node/outputs.js";
 import { saveRun } from "../../node/saved-run.js";
 import { formatResult, selectionOf } from "../../report/formats/format-result.js";
@@ -29,6 +29,7 @@ import { listLeastBounds } from "./least-bounds.js";
 export async function checkRun(file: string, given: CheckCommand & { readonly run: string }): Promise<ExitStatus> {
   const { run: name, format, out } = given;
   if (languageOfFile(file) === "tla") throw onlyForSteps("--run", file, "`everystep step` walks through a TLA+ module");
+  if (format === "tlc") throw replayOfSteps();
   if (termination() !== undefined) return stopped(name);
   if (out !== undefined) refuseOutput(out, SAVED_RUN, [file]);
   const tests = testsIn(file, readSpec(file), given.root);

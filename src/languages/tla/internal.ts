@@ -14,6 +14,7 @@ export type { TlaWorkspace } from "../../tla/service/files.js";
 export { TlaService } from "../../tla/service/service.js";
 export { parseConfig } from "../../tla/syntax/config.js";
 export { analyseModule } from "../../tla/tlc/analyse.js";
+export { formatReplay, type Violation } from "../../tla/tlc/replay.js";
 export { statusOfRefusal } from "../../tla/tlc/status.js";
 export { type GraphVisitor, type TlcState, type TlcTrace, TlcView } from "../../tla/tlc/view.js";
 export { compileMutant } from "./compile-mutant.js";

@@ -12,6 +12,8 @@ export type FormatKind =
   | "trace"
   /** The explorer with the result of a check. Only the command writes it. See cli/format-html.ts. */
   | "page"
+  /** A TLA+ module with which TLC reaches a violation. Only the command writes it. See cli/tlc/replay.ts. */
+  | "replay"
   /** One trace, in columns. A column that is an expression needs the model. See pictures/figures.ts. */
   | "table"
   /** A drawing of one trace. It needs the model. See pictures/figures.ts. */
@@ -22,6 +24,7 @@ const FORMATS = {
   text: "result",
   json: "result",
   itf: "trace",
+  tlc: "replay",
   mermaid: "trace",
   html: "page",
   markdown: "table",
