@@ -29,7 +29,7 @@ describe("tables and pictures", () => {
   it.each([
     [["-f", "csv", "--column", "w[1]"], "E0203"],
     [["--column", "w[1]"], "E0203"],
-    [["-f", "json", "--column", "v"], "needs '--format text' or '--format markdown' or '--format csv'"],
+    [["-f", "mermaid", "--column", "v"], "needs '--format text' or '--format markdown' or '--format csv'"],
   ])("refuse %j before the search", (options, message) => {
     const cwd = folderWith({ "long.steps": long });
     expect(everystep(["check", "long.steps", ...options], { cwd })).toEqual({
