@@ -39,6 +39,8 @@ export class Agenda {
   readonly work = { first: 0, watching: 0, finding: 0, proving: 0 };
   /** The first search in its latest pause. A hunt has none. */
   first: PausedSearch | undefined;
+  /** The work that the constants and the initial states of TLA+ have cost that search. */
+  listing = 0;
   /** The first result that a task has returned. */
   ending: CheckResult | undefined;
   isClosed = false;
@@ -74,7 +76,18 @@ export class Agenda {
       ...yieldingToWalks(model, given, this.clock),
       onProvisional: onProvisional && ((result, seconds) => onProvisional(this.amend(result), seconds)),
       onProfile: onProfile && keepProfile,
+      onListed: (branches, units) => {
+        given.onListed?.(branches, units);
+        this.#countListing(COSTS.unit * units);
+      },
     };
+  }
+
+  /** Each search for bugs lists the initial states again, so it also saves up for that. */
+  #countListing(work: number): void {
+    if (this.listing > 0) return;
+    this.listing = work;
+    for (const entry of this.#entries) if (entry.role === "finding") entry.credit -= work;
   }
 
   /** False if the tasks have to leave the rest of the memory to the first search. */

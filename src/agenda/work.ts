@@ -25,8 +25,8 @@ export const WEIGHTS = {
   rarity: { compiled: 12, interned: 16, evaluated: 48 },
 };
 
-/** The work of compiling a model, and of a proof of endlessness for each unit of effort. */
-export const COSTS = { compiling: 250_000, interning: 1_000_000, proof: 400_000 };
+/** The work of compiling a model, of a proof of endlessness for each unit of effort, and of a unit of base/meter.ts. */
+export const COSTS = { compiling: 250_000, interning: 1_000_000, proof: 400_000, unit: 1 / 2 };
 
 /** A turn has about this much work, which takes a tenth of a second. */
 export const TURN = 250_000;

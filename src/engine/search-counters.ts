@@ -78,6 +78,8 @@ export class SearchCounters {
   standstill: Standstill = "unwatched";
   /** See branch-counter.ts. */
   wideStep: WideStep | undefined;
+  /** The branches of the initial predicate so far. Several may have the same state. A resumed search lists none. */
+  initialBranches = 0;
   /** Defined on request: see `BreadthOptions`. */
   actions: ActionCounts | undefined;
   #onFirstLevel: (() => void) | undefined;

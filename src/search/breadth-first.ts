@@ -130,10 +130,10 @@ export class BreadthFirst<S> {
   }
 
   #begin(): void {
-    let branch = 0;
+    const { counters } = this;
     this.system.initial({
-      state: (state) => this.addState(state, NOWHERE, branch++) !== undefined,
-      fault: (fault) => this.addError(fault, NOWHERE, branch++, 0),
+      state: (state) => this.addState(state, NOWHERE, counters.initialBranches++) !== undefined,
+      fault: (fault) => this.addError(fault, NOWHERE, counters.initialBranches++, 0),
     });
     this.verdicts.endLevel();
     this.counters.enterFirstLevel();

@@ -87,6 +87,40 @@ it.each([
   expect((spy.mock.contexts[0] as Agenda).facts.seemsEndless).toBe(seemsEndless);
 });
 
+describe("a costly initial predicate", () => {
+  const LENGTH = 100_000;
+
+  /** `Init` tests all pairs of numbers up to `side`. It has 3 branches and 2 states. */
+  function withInit(side: number): Outline {
+    const text = String.raw`---- MODULE M ----
+      EXTENDS Integers
+      VARIABLES x, y
+      Init == y = 0 /\ \E i, j \in 1..${side} : i * j < 3 /\ x = i + j
+      Next == y' = (y + 1) % ${LENGTH} /\ UNCHANGED x
+      ====`;
+    return present(compileTla(text, { name: "M.tla", config: { name: "M.cfg", text: "INIT Init NEXT Next" } }).model);
+  }
+
+  it.each(["generated", "reference"] as const)("is counted by the %s engine", async (engine) => {
+    const onListed = vi.fn<(branches: number, units: number) => void>();
+    const { counts } = await check(withInit(100), { engine, onListed, maxStates: 10 });
+    expect([counts.initial, onListed.mock.calls.map(([branches]) => branches)]).toEqual([2, [3]]);
+    expect(onListed.mock.lastCall?.[1]).toBeGreaterThanOrEqual(100 * 100);
+  });
+
+  it("is listed by a search for bugs only once its share has paid for that", async () => {
+    const workWith = async (side: number) => {
+      vi.restoreAllMocks();
+      vi.spyOn(Agenda.prototype, "isLasting", "get").mockReturnValue(true);
+      const { result, work } = await checkCounted(withInit(side), {}, { engine: "reference" });
+      expect(result.counts.states).toBe(2 * LENGTH);
+      return work.finding;
+    };
+    expect(await workWith(2)).toBeGreaterThan(0);
+    expect(await workWith(1000)).toBe(0);
+  });
+});
+
 it("the profile books the survey of a long search to the random runs", async () => {
   let profile: Profile | undefined;
   const onProfile = (given: Profile) => {

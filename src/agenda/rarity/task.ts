@@ -43,10 +43,11 @@ export class RarityTask implements Task {
 
   /** Gives the search its share of a first search that `maxStates` has cut off. */
   async searchAfterCut({ cut, status, exact }: CheckResult): Promise<void> {
-    const { options, clock, work, isLasting, facts } = this.#agenda;
+    const { options, clock, work, listing, isLasting, facts } = this.#agenda;
     const isCut = Number.isFinite(options.maxStates) && cut?.kind === "max-states" && !exact;
     if (!this.#isAllowed || !isCut || status !== "incomplete" || !isLasting || facts.hasFailure) return;
-    await this.#search(SHARES.lasting * work.first, () => !options.signal?.aborted && clock.secondsLeft() !== 0);
+    const share = SHARES.lasting * work.first - listing;
+    await this.#search(share, () => !options.signal?.aborted && clock.secondsLeft() !== 0);
   }
 
   /** Does about this much work, and returns how much. */

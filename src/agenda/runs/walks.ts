@@ -136,7 +136,9 @@ export function prepareWalkers(given: Outline, options: WalkOptions) {
     code = languageOf(model).compile(model, claims, {});
     return walkCode(code, true, true, MAX_ITERATIONS, options.isCalm);
   });
-  const fast = compiled && withLowering(compiled, model, claims);
+  // Only a large search is followed by walks.
+  const plannedSteps = options.known && !options.isSurvey ? Infinity : undefined;
+  const fast = compiled && withLowering(compiled, model, claims, { plannedSteps, isCounting: true });
   return { partial, restate, model, claims, engine, code, compiled, fast };
 }
 
@@ -199,7 +201,7 @@ export async function walk(given: Outline, result: CheckResult, options: WalkOpt
   if (walks.steps === (result.walks?.steps ?? 0)) return { result };
   if (options.isCalm || (batch !== undefined && batch.key > 1)) return { result: { ...result, walks } };
   const stop = () => isOver(seconds + GRACE_SECONDS);
-  const survey = await muted(engine, () => finish(surveyRuns(engine, rounds, compiled, code, stop)));
+  const survey = await muted(engine, () => finish(surveyRuns(engine, rounds, fast, code, stop)));
   return { result: { ...result, walks }, survey };
 }
 

@@ -7,7 +7,7 @@ import { languageOf } from "../../languages.js";
 import type { Agenda } from "../agenda.js";
 import { type Outlook, seekEndlessRun } from "../ending/endless-run.js";
 import type { Task, Turn } from "../task.js";
-import { LONG, SHORT } from "../work.js";
+import { LONG, SHARES, SHORT } from "../work.js";
 import type { RandomRuns } from "./random-runs.js";
 import { metered, muted, prepareWalkers, TLA_WORK, type Walkers } from "./walks.js";
 
@@ -28,7 +28,8 @@ const UNITS_OF_LOOK = 1 << 23;
 /** A state that has grown by a multiple of this many elements counts as that many states. */
 const ELEMENTS_PER_STATE = 32;
 
-export function watchGrowth({ model, options }: Agenda, runs: RandomRuns): Task | undefined {
+export function watchGrowth(agenda: Agenda, runs: RandomRuns): Task | undefined {
+  const { model, options } = agenda;
   if (!options.maySeekBugs) return undefined;
   const { maxStates = Infinity, onInterim } = options;
   const language = languageOf(model);
@@ -40,7 +41,9 @@ export function watchGrowth({ model, options }: Agenda, runs: RandomRuns): Task 
     let [lookedAt, reportedAt, looks] = [0, 0, 0];
     let walkers: Walkers | undefined;
     let isOpen = Boolean(mayGrow) && language.evaluating?.maySearchAgain(model) !== false;
-    const needsRun = (): boolean => isOpen && turn.work >= SHORT && !facts.isEndless;
+    // Runs list the initial states again.
+    const mayList = (): boolean => SHARES.lasting * turn.work >= agenda.listing;
+    const needsRun = (): boolean => isOpen && turn.work >= SHORT && mayList() && !facts.isEndless;
     const isLookDue = (): boolean => turn.reach >= GROWTH.look * lookedAt || (looks === 0 && needsRun());
     const nextReport = (): number => Math.max(facts.longAt, GROWTH.report * reportedAt);
     // Close to the limit, a search that may be lowered could end before its pause.
@@ -58,7 +61,7 @@ export function watchGrowth({ model, options }: Agenda, runs: RandomRuns): Task 
       reportedAt = turn.reach;
       if (facts.hasFailure) continue;
       const notes = turn.first.findGrowth();
-      await runs.takeSurvey(turn);
+      if (mayList()) await runs.takeSurvey(turn);
       if (!facts.hasFailure && !turn.signal.aborted) onInterim?.(turn.report(withRemarks(runs.open(), notes)), model);
     }
   };

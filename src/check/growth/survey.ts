@@ -7,10 +7,9 @@ import { listRemarks, type Remark, replaceRemarks } from "../../engine/remark.js
 import type { CheckResult } from "../../engine/result.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
 import { languageOf } from "../../languages.js";
-import type { CompiledWalker } from "../../search/walk/compiled-walker.js";
 import { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
 import { Walk } from "../../search/walk/random-walk.js";
-import type { Simulation, SimulationSettings } from "../../search/walk/simulation.js";
+import type { FastWalker, Simulation, SimulationSettings } from "../../search/walk/simulation.js";
 import { type Gain, growthInRun, labelOf, type RunGrowth, withoutGrowth } from "./growth.js";
 import { notePumps } from "./pumps.js";
 
@@ -58,7 +57,7 @@ export interface Round {
 export function* surveyRuns<S>(
   engine: Engine<S>,
   rounds: readonly Round[],
-  walker: CompiledWalker | undefined,
+  walker: FastWalker | undefined,
   compiled: CompiledModel | undefined,
   stop: () => boolean,
 ): TimeSliced<Survey | undefined> {
@@ -141,7 +140,7 @@ export function* surveyRuns<S>(
 export function valuesOfWalker<S>(
   engine: Engine<S>,
   interpreted: InterpretedWalker<S>,
-  walker: CompiledWalker | undefined,
+  walker: FastWalker | undefined,
   compiled: CompiledModel | undefined,
 ): () => readonly Datum[] {
   const storage = compiled?.storage?.();

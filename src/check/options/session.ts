@@ -91,6 +91,8 @@ export interface Listeners {
   readonly onProvisional?: ((result: CheckResult, seconds?: number) => void) | undefined;
   /** Called if the check has ended by itself, and with failures whenever their traces are about to be replayed. */
   readonly onDecided?: ((found?: Untraced) => void) | undefined;
+  /** Called if a search has listed all initial states: with their repetitions, and for these units of base/meter.ts. */
+  readonly onListed?: ((branches: number, units: number) => void) | undefined;
   /** Called when a search is compiled, and when the claims are decided. `limit`: that of a running interpreter. */
   readonly onMemoryLimit?: ((limit: number | undefined) => void) | undefined;
 }

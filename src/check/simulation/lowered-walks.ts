@@ -22,27 +22,28 @@ const PATIENCE = { usual: 150_000, first: 5000 };
 /** A simulation that may take this many steps is long. */
 const MANY_STEPS = 50_000;
 
-/**
- * Returns a walker that has the walks of `hosted`, and moves to interned code if the language has such code.
- *
- * @param plannedSteps the most steps of all walks, if these are a simulation
- */
+export interface WalksToLower {
+  /** The most steps of all walks, if that is known. */
+  readonly plannedSteps?: number | undefined;
+  /** True for the walks of a check, which count their work. */
+  readonly isCounting?: boolean;
+}
+
+/** Returns a walker that has the walks of `hosted`, and moves to interned code if the language has such code. */
 export function withLowering(
   hosted: CompiledWalker,
   model: Outline,
   claims: readonly number[],
-  plannedSteps?: number,
+  { plannedSteps = 0, isCounting = false }: WalksToLower = {},
 ): FastWalker {
   const { evaluating } = languageOf(model);
   if (evaluating === undefined || isSwitchedOff("lowering") || isSwitchedOff("interning")) return hosted;
   const lower = () => {
     const limits = { isInterned: true, isDrawn: true, maxNodes: Infinity, isOver: () => false };
     const { compiled, groups } = evaluating.lowering(model, claims, limits).lower();
-    // The walks of a check count their work.
-    const isCounting = plannedSteps === undefined;
     return { ...walkCode(compiled, false, isCounting, hosted.code.plan.maxIterations), groups };
   };
-  const patience = (plannedSteps ?? 0) >= MANY_STEPS ? PATIENCE.first : PATIENCE.usual;
+  const patience = plannedSteps >= MANY_STEPS ? PATIENCE.first : PATIENCE.usual;
   const isAtOnce = isForced("lowering") || isForced("interning");
   return new TieredWalker(hosted, () => withinUnits(STEP_LIMITS.units, lower), isAtOnce ? 0 : patience);
 }

@@ -222,7 +222,8 @@ export async function simulateWith<S>(
   const interpreted = liveness?.walker ?? new InterpretedWalker(engine.system, keptStates, true);
   const compiled = liveness || onWalk ? undefined : makeWalker(evaluated, onInterpreted);
   const fast =
-    compiled && withLowering(compiled, model, evaluated, Math.min(runs * steps, options.maxWork ?? Infinity));
+    compiled &&
+    withLowering(compiled, model, evaluated, { plannedSteps: Math.min(runs * steps, options.maxWork ?? Infinity) });
   const onPassed = onWalk && (() => onWalk(interpreted.path.map(({ state }) => state)));
   const simulation = new Simulation(interpreted, fast, { ...settings, onPassed });
   const grace = new Grace(options.signal, seconds);

@@ -148,6 +148,7 @@ async function searchOnce(job: Job, phases: Phases, seconds: number | undefined,
       seconds,
       signal: interrupt.signal,
       onProgress: (now: Progress) => phases.follow(now),
+      onListed: (branches: number) => (phases.listed = branches),
       onDecided: (found?: Untraced) => found && keepUntraced(job, found),
       isTemporalAtEnd: isTemporalAtEnd || switches.has("-continue"),
     };
@@ -213,6 +214,8 @@ function printEngine({ out, model, flags }: Job, { engine, remarks }: CheckResul
 class Phases {
   /** The number of initial states with their repetitions, once all are found. */
   initial: number | undefined;
+  /** The same, if the search has told it. That saves listing them again. */
+  listed: number | undefined;
   #isInLiveness = false;
   #due = FIRST_PROGRESS_SECONDS;
 
@@ -232,7 +235,7 @@ class Phases {
 
   endInitial(distinct: number, generated?: number): void {
     if (this.initial !== undefined) return;
-    this.initial = generated ?? this.job.view.countInitial();
+    this.initial = generated ?? this.listed ?? this.job.view.countInitial();
     printInitial(this.job, this.initial, distinct);
   }
 

@@ -26,8 +26,6 @@ export class InitialSearch {
   readonly #records: number;
   /** 32-bit words of a record. */
   readonly #width: number;
-  /** The number of branches that are searched. */
-  #branches = 0;
 
   /** @param observeLimits ends the search if it has no room for the next piece */
   constructor(model: CompiledModel, context: SearchContext, slowPath: SlowPath, observeLimits: () => void) {
@@ -126,7 +124,7 @@ export class InitialSearch {
     const { workers } = this.#context;
     const sizes = { plan: workers.plan, piece: this.#piece };
     const { code, memory } = workers.load((base, maxPages) => initialCode(this.#model, sizes, base, maxPages));
-    let known = this.#branches;
+    let known = this.#context.counters.initialBranches;
     let errors = 0;
     const searchBuffer = (): void => {
       const count = views.get(code.count);
@@ -154,15 +152,16 @@ export class InitialSearch {
 
   #reportError(transition: number, location: number): void {
     const { listener, counters } = this.#context;
-    if (!this.#hasEnded && listener.onError(-1, this.#branches++, transition, location)) counters.end = "violation";
+    if (!this.#hasEnded && listener.onError(-1, counters.initialBranches++, transition, location))
+      counters.end = "violation";
   }
 
   /** Searches the next branches, which all end in states. The keys of their records are ignored. */
   #searchStates(records: Int32Array): void {
     if (records.length === 0 || this.#hasEnded) return;
     const { workers, batch, delayed, counters, maxStates } = this.#context;
-    const first = this.#branches;
-    this.#branches += records.length / this.#width;
+    const first = counters.initialBranches;
+    counters.initialBranches += records.length / this.#width;
     batch.load(NOWHERE, 1);
     batch.resetOutput();
     workers.worker.routeInitial(records);

@@ -36,7 +36,7 @@ export interface SimulationSettings extends WalkSettings {
 }
 
 /** A `CompiledWalker`, or a `TieredWalker`. */
-export type FastWalker = Walker & Pick<CompiledWalker, "code" | "recoverFrom">;
+export type FastWalker = Walker & Pick<CompiledWalker, "code" | "recoverFrom" | "wordsOf" | "wordsOfNode">;
 
 export type WalkSummary = Pick<Walk, "start" | "draws" | "ending"> & Partial<Pick<Walk, "rewind" | "initial">>;
 

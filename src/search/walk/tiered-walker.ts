@@ -108,6 +108,16 @@ export class TieredWalker implements Walker {
     return this.#walker === this.#hosted ? this.#hosted.checkDeadlock() : this.#confirmed(checkDeadlock, 0);
   }
 
+  /** Returns the current state, as hosted code packs it. */
+  wordsOf(): Uint32Array {
+    if (this.#walker !== this.#hosted) this.#hosted.copyFrom(this.#walker);
+    return this.#hosted.wordsOf();
+  }
+
+  wordsOfNode(node: number): Uint32Array {
+    return this.#hosted.wordsOfNode(node);
+  }
+
   /** See `CompiledWalker`. Only errors of hosted code get here. */
   recoverFrom(error: unknown): void {
     this.#hosted.recoverFrom(error);

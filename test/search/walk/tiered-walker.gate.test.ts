@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
+import { valuesOfWalker } from "../../../src/check/growth/survey.js";
 import { withLowering } from "../../../src/check/simulation/lowered-walks.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
 import type { Outline } from "../../../src/engine/outline.js";
@@ -6,6 +7,7 @@ import { engineFactoryOf, languageOf } from "../../../src/languages.js";
 import { CompiledWalker } from "../../../src/search/walk/compiled-walker.js";
 import { InterpretedWalker } from "../../../src/search/walk/interpreted-walker.js";
 import { Walk, type Walker, type WalkSettings } from "../../../src/search/walk/random-walk.js";
+import type { FastWalker } from "../../../src/search/walk/simulation.js";
 import { walkCode } from "../../../src/search/walk/walk-code.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
 import { requireShortcuts, watchShortcuts } from "../../support/shortcuts.js";
@@ -42,7 +44,11 @@ function walkersOf(model: Outline) {
   const claims = [...model.claims.keys()];
   const hosted = () => new CompiledWalker(walkCode(languageOf(model).compile(model, claims, { effects: "thrown" })));
   const { system } = engineFactoryOf(model, "reference")(model, claims);
-  return { interpreted: new InterpretedWalker(system), hosted, tiered: () => withLowering(hosted(), model, claims) };
+  return {
+    interpreted: new InterpretedWalker(system),
+    hosted,
+    tiered: () => withLowering(hosted(), model, claims, { isCounting: true }),
+  };
 }
 
 /** Returns how many steps interned code has taken, and how many states it has left to hosted code. */
@@ -102,6 +108,23 @@ describe("interned code has the walks of the interpreter", () => {
     const { lowered, left } = expectWalksOfInterpreter(modelOf(definitions + specWith(action), config));
     expect(lowered).toBeGreaterThan(200);
     expect(left).toBeGreaterThan(0);
+  });
+
+  test("and the same values for a survey", () => {
+    vi.stubEnv("EVERYSTEP_FORCE", "interning");
+    const model = modelOf(specWith("FALSE"), "");
+    const { tiered } = walkersOf(model);
+    const engine = engineFactoryOf(model, "reference")(model, []);
+    const code = languageOf(model).compile(model, [], {});
+    const valuesAlong = (fast?: FastWalker) => {
+      const walker = new InterpretedWalker(engine.system);
+      const walk = new Walk(fast ?? walker, { seed: 7, length: 200 }, 0);
+      const values = valuesOfWalker(engine, walker, fast, code);
+      return Array.from({ length: 100 }, () => [walk.advance(2), values()]);
+    };
+    const moves = vi.spyOn(CompiledWalker.prototype, "move");
+    expect(valuesAlong(tiered())).toEqual(valuesAlong());
+    expect(moves.mock.contexts.filter((each) => (each as CompiledWalker).code.hosted)).toHaveLength(1);
   });
 
   test("from initial states that are drawn", () => {
