@@ -136,6 +136,15 @@ const paths = [...(values.tlc?.split(delimiter) ?? []), ...(values.against ? [jo
 const missing = missingSource(clones, chosen) ?? paths.find((path) => !existsSync(path));
 if (missing !== undefined) refuse(`there is no file ${missing}`);
 
+// Only a short run stores the bytecode of a build, which a user's installation soon has.
+const tiny = { folder: join(root, "bench/models/cliffs"), module: "Tiny", config: "Tiny.cfg" };
+const warmUps = [
+  WAYS.tlc(tiny),
+  WAYS.check(tiny),
+  ...(values.against ? [WAYS.tlc(tiny, resolve(values.against))] : []),
+];
+for (const args of warmUps) await inFolderOf(tiny, clones, (cwd) => measured(process.execPath, args, { cwd }));
+
 const results = [];
 for (const row of chosen) results.push(await inFolderOf(row, clones, (cwd) => measure(row, cwd, values)));
 console.log(`${about(machine(), "node bench/survey.mjs", Number(values.runs))}\n\n${tableOf(results, values)}`);
