@@ -28,11 +28,15 @@ export function isByEvents(bounds: Bounds): boolean {
 }
 
 /** Returns why no search has these bounds, or undefined. */
-export function explainInvalidBounds(bounds: Bounds, hasChannels: boolean): string | undefined {
+export function explainInvalidBounds(
+  bounds: Bounds,
+  { hasChannels, isTimed }: { readonly hasChannels: boolean; readonly isTimed: boolean },
+): string | undefined {
   const name = EVENT_BOUNDS.find((each) => bounds[each] !== undefined);
   const [other] = listAxes(bounds);
   if (name === undefined) return undefined;
   if (other !== undefined) return `one search cannot bound both \`${name}\` and \`${other}\``;
+  if (isTimed) return `\`${name}\` is a bound of the search by events, which would miss the timeouts of a timed spec`;
   return hasChannels ? undefined : `\`${name}\` is a bound for specs with channels, and this spec has none`;
 }
 

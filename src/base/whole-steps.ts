@@ -3,12 +3,22 @@ import { callError } from "./call-error.js";
 import { type Diagnostic, error } from "./diagnostic.js";
 import type { Span } from "./source.js";
 
-/* Refusals of a model with `memory`, whose states have hidden parts, and whose steps are not the written ones. */
+/* Refusals of a model with `memory` or time, whose states have hidden parts, and whose steps are not the written ones. */
 
 const USE_WHOLE_STEPS = "choose or add one, like `model whole { }`, which assumes that each step is atomic";
 
 /** `user`: "a test driver". */
-export function requireWholeSteps(model: { readonly memory?: object }, user: string, hint = USE_WHOLE_STEPS): void {
+export function requireWholeSteps(
+  model: { readonly memory?: object; readonly time?: object },
+  user: string,
+  hint = USE_WHOLE_STEPS,
+): void {
+  if (model.time !== undefined)
+    throw callError(
+      "E0546",
+      `${user} needs a spec without time`,
+      "`everystep check` decides the plain claims of this one",
+    );
   if (model.memory !== undefined) throw callError("E0621", `${user} needs a model without \`memory\``, hint);
 }
 

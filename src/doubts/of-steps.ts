@@ -8,6 +8,7 @@ import { crashes } from "./crashes/doubt.js";
 import { emptyClaims } from "./empty-claims/steps/doubt.js";
 import { falseEnds } from "./false-ends/doubt.js";
 import { forcedBranches } from "./forced-branches/doubt.js";
+import { halfTicks } from "./half-ticks/doubt.js";
 import { lateWaits } from "./late-waits/doubt.js";
 import { memory } from "./memory/doubt.js";
 import { mergedSums } from "./merged-sums/doubt.js";
@@ -27,6 +28,7 @@ export const STEPS_DOUBTS: readonly Doubt<Model>[] = [
   uncheckedClaims,
   sends,
   memory,
+  halfTicks,
   forcedBranches,
   calls,
   lateWaits,

@@ -10,7 +10,8 @@ export type Bound =
 /** A type has a `Bound` beside a number exactly if that number depends on a symbolic constant. */
 export type Type =
   | { readonly kind: "bool" }
-  | { readonly kind: "int" }
+  /** `instant`: it is a written `time`, which has this name among all others. See docs/internals/time.md. */
+  | { readonly kind: "int"; readonly instant?: string }
   /**
    * May be empty only if no value of the type is ever stored. `isOpen`: the type is `low..`, which has no upper bound.
    * `high` is then the greatest int that the engines can compute.
@@ -22,6 +23,8 @@ export type Type =
       readonly isOpen?: true | undefined;
       readonly lowBound?: Bound;
       readonly highBound?: Bound;
+      /** Present if it holds `t - now` for an instant t. `low` also stands for all earlier instants. */
+      readonly instant?: string;
     }
   /**
    * An enumeration or a tagged union; `name` is the declared one. Also used for the labels of a process (see

@@ -14,6 +14,7 @@ import { symmetricParametersOf, withSymmetricValues } from "./runs/symmetric-val
 import type * as ast from "./syntax/ast.js";
 import { parseExpression } from "./syntax/parse.js";
 import { allExpressions, declarationsOf, definedOnly } from "./syntax/visit.js";
+import { withTime } from "./time/time.js";
 import { inferTypes } from "./typing/infer-types.js";
 
 /*
@@ -98,7 +99,10 @@ export function compileExpressions(
     const all = [...found, ...(lowered?.diagnostics ?? [])];
     return { model: undefined, expressions: [], diagnostics: all.map((each) => inQuery(each, source)) };
   }
-  const { shows } = lowered.model;
+  const timed = withTime(lowered.model, { searched: model, count: values.length });
+  if (timed.model === undefined)
+    return { model: undefined, expressions: [], diagnostics: timed.diagnostics.map((each) => inQuery(each, source)) };
+  const { shows } = timed.model;
   const unknown: Diagnostic[] = [];
   const expressions = shows
     .slice(shows.length - values.length)
@@ -107,9 +111,9 @@ export function compileExpressions(
     return { model: undefined, expressions: [], diagnostics: unknown.map((each) => inQuery(each, source)) };
   const trimNames = <T extends { readonly name: string }>(all: readonly T[]): readonly T[] =>
     all.map((each) => ({ ...each, name: each.name.trim() }));
-  const [claims, constraints] = [trimNames(lowered.model.claims), trimNames(lowered.model.constraints)];
+  const [claims, constraints] = [trimNames(timed.model.claims), trimNames(timed.model.constraints)];
   const proof = lowered.model.proof && { proof: { ...model.proof, ...lowered.model.proof } };
-  const copy = { ...lowered.model, ...proof, claims, constraints, chosen: model.chosen };
+  const copy = { ...timed.model, ...proof, claims, constraints, chosen: model.chosen };
   if (model.memory === undefined) return { model: copy, expressions, diagnostics: [] };
   const split = withMemory(copy, { ...model.memory.settings, flushed: lowered.memory?.flushed });
   const refusals = split.diagnostics.filter(isError).map((each) => inQuery(each, source));

@@ -35,6 +35,7 @@ import { isInProgressBlock } from "./syntax/progress.js";
 import { findSwallowedLines, withDivisionHints } from "./syntax/recovery/swallowed-code.js";
 import { scan } from "./syntax/tokens.js";
 import { isClaim } from "./syntax/visit.js";
+import { findRefusalOfTime, withTime } from "./time/time.js";
 import { findCommentedDivisors } from "./typing/commented-divisors.js";
 import { inferTypes } from "./typing/infer-types.js";
 import type { TypedSpec } from "./typing/typed-spec.js";
@@ -248,9 +249,9 @@ function lowerChecked(chosen: Chosen & TypedChoice, models: readonly string[], o
     const excludedBy = locateFalseAssumption(chosen);
     return { ...toCompilation(model, models, source, diagnostics), ...(excludedBy && { excludedBy }) };
   }
-  if (lowered.memory === undefined) return toCompilation(model, models, source, diagnostics);
-  const split = withMemory(model, lowered.memory);
-  return toCompilation(split.model, models, source, [...diagnostics, ...split.diagnostics]);
+  const timed = withTime(model);
+  const whole = timed.model && lowered.memory ? withMemory(timed.model, lowered.memory) : timed;
+  return toCompilation(whole.model, models, source, [...diagnostics, ...whole.diagnostics]);
 }
 
 /** A line that is missing from a refined spec concerns only its refinement. */
@@ -274,6 +275,8 @@ function constantEndingAt(end: number, model: Model | undefined): unknown {
 /** An error that the spec has with fixed constants comes before those that only symbolic constants cause. */
 function lowerChosen(typed: TypedSpec, { spec, model }: Chosen, source: Source, every?: readonly string[]): Lowered {
   const memory = memoryChoiceOf(model);
+  const refusal = findRefusalOfTime(typed.resolved, memory, every);
+  if (refusal !== undefined) return { model: undefined, diagnostics: [refusal] };
   if (memory !== undefined && every !== undefined) {
     const whole = findWholeModel(spec, source, model?.name.text);
     return { model: undefined, diagnostics: [proofWithMemory(memory.span, source.name, whole)] };

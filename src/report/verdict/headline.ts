@@ -1,6 +1,6 @@
 import type { Source } from "../../base/source.js";
 import { hasFinder, listFinders } from "../../check/outcome/trace.js";
-import { listRemarks, type Remark, subjectOf } from "../../engine/remark.js";
+import { hasRemark, listRemarks, type Remark, subjectOf } from "../../engine/remark.js";
 import { listLeadingCaveats } from "../../engine/remarks/caveat.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import {
@@ -195,17 +195,19 @@ function formatHolding(result: CheckResult, style: Style): string {
   const cutting = constraints.filter(({ outside }) => outside > 0).map(({ name }) => name);
   const names = [...new Set([...claims.flatMap(({ within }) => within), ...cutting])];
   const within = formatWithin(names, claims);
+  const ticks = hasRemark(result, "whole ticks") ? " in whole ticks" : "";
   // Such a doubt may be that states were missed.
   if (listDoubtsOnVerdict(result).length > 0) {
     const scope = names.length === 0 ? note : ` within ${within}${note}`;
-    return `${style.caution(style.strong("Holds"))}${scope}, but in doubt.`;
+    return `${style.caution(style.strong("Holds"))}${ticks}${scope}, but in doubt.`;
   }
   if (result.renumbering !== undefined && names.length === 0)
-    return `${style.good(style.strong("Holds"))} ${formatGrowth(result.renumbering)}.`;
+    return `${style.good(style.strong("Holds"))}${ticks && `${ticks},`} ${formatGrowth(result.renumbering)}.`;
   const visited = reduction?.channels ? "was visited or safely skipped." : `was visited${note}.`;
-  if (names.length === 0) return `${style.good(style.strong("Holds"))}: every reachable state ${visited}`;
+  if (names.length === 0)
+    return `${style.good(style.strong("Holds"))}${ticks && ` for all time,${ticks}`}: every reachable state ${visited}`;
   const states = names.every((name) => assumed.includes(name)) ? "state" : "state inside";
-  return `${style.good(style.strong("Holds within"))} ${within}: every reachable ${states} ${visited}`;
+  return `${style.good(style.strong("Holds within"))} ${within}${ticks && `,${ticks}`}: every reachable ${states} ${visited}`;
 }
 
 export function listFailures({ claims, faults }: Pick<CheckResult, "claims" | "faults">): string[] {

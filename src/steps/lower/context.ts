@@ -330,8 +330,9 @@ export class Context {
   #concreteNode(type: Type): ir.Type {
     switch (type.kind) {
       case "bool":
-      case "int":
         return { kind: type.kind };
+      case "int":
+        return { kind: type.kind, ...(type.instant && { instant: type.instant }) };
       case "range":
         return {
           kind: "range",

@@ -36,6 +36,7 @@ import { giveNumbers, lowerRefinement } from "./refinement.js";
 import { lowerBlock } from "./statements.js";
 import { constantToVary, SymbolicConstants } from "./symbolic-constants.js";
 import { withSymbolicSets } from "./symbolic-sets.js";
+import { lowerWithin } from "./time.js";
 import { assignSlots, lowerChannel, lowerInitialisations, programCounterOf } from "./variables.js";
 
 export interface Lowered {
@@ -271,6 +272,7 @@ function lowerAction(action: ast.ActionDeclaration, context: Context): ir.Action
     name: action.name.text,
     doc: action.doc,
     fairness: action.fairness,
+    ...lowerWithin(action.name.text, action, context),
     parameters: lowerBinders(action.parameters, context),
     body: lowerBlock(action.body, 0, startOfStep(action.name.text), context),
     ...lowerNarration(action.name, undefined, action.says, context),

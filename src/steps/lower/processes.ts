@@ -13,6 +13,7 @@ import { lowerValue } from "./expressions.js";
 import { lowerNarration } from "./narration.js";
 import { startOfStep } from "./places.js";
 import { lowerBlock } from "./statements.js";
+import { lowerWithin } from "./time.js";
 
 /*
  * A *copy* is the body of the process, or of a procedure for one chain of calls (calls/copies.ts). If a process calls
@@ -65,6 +66,7 @@ function lowerLabel(label: CopiedLabel, context: Context): ir.Label {
     name,
     ...(calls.length > 0 && { copyOf: { name: written, calls } }),
     ...(copy.routine.kind === "procedure" && copy.routine.declaration.isAtomic && { isAtomic: true }),
+    ...(lowerWithin(written, statement, context) ?? lowerWithin(process.name, process.declaration, context)),
     body,
     ...narration,
     span: statement.name.span,

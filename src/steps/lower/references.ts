@@ -1,5 +1,6 @@
 import type * as ir from "../../typed/ir/ir.js";
 import { hasPart } from "../../typed/ir/visit.js";
+import { NOW } from "../names/builtin-names.js";
 import { type AnySymbol, type DefinitionSymbol, type ProcessSymbol, processNamedBy } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { labelsOfPath } from "./calls/copies.js";
@@ -10,6 +11,7 @@ import { emptyMap } from "./maps.js";
 import { lowerFlushed } from "./memory.js";
 import { withPatternsOf } from "./pattern-parameters.js";
 import { lowerCallOfRecursive, lowerComponent } from "./recursion.js";
+import { NOW_SLOT } from "./time.js";
 import { readTarget } from "./var-parameters.js";
 
 export function lowerName(expr: ast.ExprNode<"name">, node: NodeBase, context: Context): ir.Expr {
@@ -41,7 +43,7 @@ export function lowerName(expr: ast.ExprNode<"name">, node: NodeBase, context: C
         return lowerCallOfRecursive(expr, lowerDefinition(symbol, expr, context), node, context);
       return { kind: "call", ...node, definition: lowerDefinition(symbol, expr, context), arguments: [] };
     case "builtin":
-      return lowerFlushed(expr, context);
+      return symbol === NOW ? { kind: "variable", ...node, slot: NOW_SLOT } : lowerFlushed(expr, context);
     default:
       throw new Error(`lower: a ${symbol.kind} is no value`);
   }

@@ -7,6 +7,7 @@ import { type Layout, layOut } from "./calls/copies.js";
 import { allocateFrames } from "./calls/frames.js";
 import { asKind, type Context, lookUp } from "./context.js";
 import { lowerChecked } from "./expressions.js";
+import { declareNow, initialiseNow, lowerDeadline } from "./time.js";
 
 /** Assigns a slot to every variable and channel, and to the label and the locals of every process, in this order. */
 export function assignSlots(
@@ -14,7 +15,7 @@ export function assignSlots(
   processes: readonly ProcessSymbol[],
   context: Context,
 ): readonly ir.Variable[] {
-  const variables: ir.Variable[] = [];
+  const variables: ir.Variable[] = declared.length > 0 ? [...declareNow(context)] : [];
   context.variables = variables;
   for (const declaration of declarationsOf(declared, "var")) {
     context.slotOf.set(declaration, variables.length);
@@ -85,7 +86,8 @@ function capacityOf({ max }: ast.ChannelDeclaration, context: Context): Pick<ir.
 
 export function lowerChannel(declaration: ast.ChannelDeclaration, context: Context): ir.Channel {
   const { order, lossy, duplicating, hasFairLoss } = declaration;
-  const options = { order, lossy, duplicating, ...(hasFairLoss && { hasFairLoss }) };
+  const delay = declaration.delay && { delay: lowerDeadline(declaration.name.text, declaration.delay, context) };
+  const options = { order, lossy, duplicating, ...(hasFairLoss && { hasFairLoss }), ...delay };
   const slot = lookUp(declaration, context.slotOf);
   const max = capacityOf(declaration, context);
   return { name: declaration.name.text, slot, ...channelType(declaration, context), ...max, ...options };
@@ -100,7 +102,7 @@ export function lowerInitialisations(
   const locals = processes.flatMap((process) =>
     process.locals.map(({ declaration }) => lowerInitialisation(declaration, process, context)),
   );
-  return [...globals, ...locals];
+  return [...initialiseNow(context.variables), ...globals, ...locals];
 }
 
 function lowerInitialisation(

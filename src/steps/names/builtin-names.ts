@@ -32,7 +32,11 @@ const SYMBOLS: ReadonlyMap<string, AnySymbol> = new Map(
   [...builtins.keys()].map((name) => [name, { kind: "builtin", name }]),
 );
 
-/** The only built-in value. It exists if a model has `memory`, and no other name hides it. */
+/** The present instant, and the type of instants. They exist unless another name hides them. */
+export const NOW: AnySymbol = { kind: "builtin", name: "now" };
+export const TIME: AnySymbol = { kind: "builtin", name: "time" };
+
+/** It exists if a model has `memory`, and no other name hides it. */
 export const FLUSHED: AnySymbol = { kind: "builtin", name: "flushed" };
 
 export function builtinNamed(name: string): AnySymbol | undefined {

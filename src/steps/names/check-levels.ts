@@ -151,6 +151,8 @@ function describeSubject(subject: Subject): string {
     case "enabled":
     case "flushed":
       return `\`${subject.kind}\` depends on the state`;
+    case "now":
+      return "`now` changes as time passes";
     case "prime":
       return "`'` refers to the state after a step";
     case "taken":
@@ -181,6 +183,7 @@ function checkDeclaredAbove(
   d: ast.VarDeclaration,
   order: Order,
 ): Diagnostic | undefined {
+  if (use.subject.kind === "now") return undefined;
   if (used === undefined) return usedTooEarly(use.span, describeUse(use), d.name.text, use.via);
   if ((order.get(used.declaration) ?? Number.POSITIVE_INFINITY) < (order.get(d) ?? 0)) return undefined;
   const what = used.declaration === d ? "this is the variable itself" : `\`${used.name}\` is declared below it`;

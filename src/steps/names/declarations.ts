@@ -22,6 +22,7 @@ import { basesOf, withInherited } from "../syntax/inheritance.js";
 import { describedBranchesOf, narratedName } from "../syntax/narration.js";
 import { DEADLOCK, NO_DEADLOCK } from "../syntax/progress.js";
 import {
+  deadlinesIn,
   declarationExpressions,
   declarationsOf,
   labelsIn,
@@ -40,10 +41,12 @@ import { resolveStepGroup } from "./processes.js";
 import { bind, globalContext, type NameContext, type NameResolver, nestedContext, type Scope } from "./scope.js";
 import { resolveBlock } from "./statements.js";
 import type { ProcedureSymbol, ProcessSymbol, Routine } from "./symbols.js";
+import { isTicks, isTimed } from "./time.js";
 import { resolveType } from "./types.js";
 
 export function resolveDeclaration(r: NameResolver, globals: Scope, d: ast.Declaration): void {
   const context = globalContext(globals);
+  for (const bound of deadlinesIn(d)) resolveExpression(r, context, bound);
   if (d.kind === "macro" || d.kind === "init")
     for (const { says } of statementsIn(d.body).flatMap(describedBranchesOf))
       if (says !== undefined) r.report(sentenceOutsideStep(says.span));
@@ -221,7 +224,8 @@ export function resolveModel(r: NameResolver, globals: Scope, model: ast.ModelDe
     else for (const name of expectation.claims) resolveInModel(r, globals, name, "claim");
     if (expectation.kind === "holds")
       for (const name of expectation.within)
-        if (!isPendingBound(r, name) && !isMemoryBound(r, name, whole)) resolveInModel(r, globals, name, "constraint");
+        if (!isPendingBound(r, name) && !isMemoryBound(r, name, whole) && !isTicks(r, name))
+          resolveInModel(r, globals, name, "constraint");
   }
   checkBounds(r, model, whole);
   resolveMemoryLines(r, globals, model, whole);
@@ -239,7 +243,8 @@ function checkBounds(r: NameResolver, model: ast.ModelDeclaration, whole: ast.Mo
   const line = model.expectations.findLast((each) => each.kind === "bounded" || isOfLength(each));
   if (line === undefined) return;
   const bounds = Object.fromEntries(whole.expectations.flatMap((each) => (each.kind === "bounded" ? each.bounds : [])));
-  const reason = explainInvalidBounds(bounds, declarationsOf(r.spec.declarations, "channel").length > 0);
+  const hasChannels = declarationsOf(r.spec.declarations, "channel").length > 0;
+  const reason = explainInvalidBounds(bounds, { hasChannels, isTimed: isTimed(r) });
   if (reason !== undefined) r.report(invalidBounds(line.span, reason));
   else if (isByEvents(bounds) && whole.expectations.some(isOfLength))
     r.report(invalidBounds(line.span, "a search by events finds no shortest trace, so a model cannot expect a length"));

@@ -20,7 +20,7 @@ import type * as ast from "../syntax/ast.js";
 import { emptyParentheses } from "../syntax/errors.js";
 import { hasMemoryModel } from "../syntax/memory.js";
 import { repeatedNames, subexpressions } from "../syntax/visit.js";
-import { builtins, calleeOf, FLUSHED } from "./builtin-names.js";
+import { builtins, calleeOf, FLUSHED, NOW } from "./builtin-names.js";
 import { callerOf, resolveLabelPath } from "./label-paths.js";
 import { resolveMember } from "./members.js";
 import { reportRepeatedFields, resolveSelectingPattern, withCondition, withPattern } from "./patterns.js";
@@ -127,6 +127,7 @@ function resolveName(r: NameResolver, context: NameContext, e: ast.ExprNode<"nam
     const process = labelIn(r, context, e.text);
     if (process !== undefined) r.report(labelAsValue(e.span, e.text, process));
     else if (e.text === FLUSHED.name && hasMemoryModel(r.spec)) r.symbolOf.set(e, FLUSHED);
+    else if (e.text === NOW.name) r.symbolOf.set(e, NOW);
     else reportUnknownValue(r, context, e);
     return;
   }

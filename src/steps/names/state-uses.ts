@@ -2,7 +2,7 @@ import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import type * as ast from "../syntax/ast.js";
 import { subexpressions } from "../syntax/visit.js";
-import { FLUSHED } from "./builtin-names.js";
+import { FLUSHED, NOW } from "./builtin-names.js";
 import {
   type AnySymbol,
   type ChannelSymbol,
@@ -21,7 +21,7 @@ export type Subject =
   | { readonly kind: "local"; readonly symbol: LocalSymbol; readonly isOwn: boolean }
   | { readonly kind: "label"; readonly process: ProcessSymbol }
   | { readonly kind: "enabled" }
-  | { readonly kind: "flushed" }
+  | { readonly kind: "flushed" | "now" }
   | { readonly kind: "prime" | "taken"; readonly isPrimed: boolean }
   | ({ readonly kind: "temporal"; readonly operator: string } & UseContext);
 
@@ -119,6 +119,7 @@ export class StateUses {
       case "local":
         return [{ subject: { kind: "local", symbol, isOwn: true }, span, via: undefined }];
       case "builtin":
+        if (symbol === NOW) return [{ subject: { kind: "now" }, span, via: undefined }];
         return symbol === FLUSHED ? [{ subject: { kind: "flushed" }, span, via: undefined }] : [];
       case "definition":
         return this.#definition(symbol).map(({ subject }) => ({

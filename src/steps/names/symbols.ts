@@ -189,7 +189,8 @@ export function describeKind(named: AnySymbol | LabelName): string {
     case "local":
       return `a local variable of \`${named.process.name.text}\``;
     case "builtin":
-      return named.name === "flushed" ? "a built-in value" : "a built-in function";
+      if (named.name === "time") return "a built-in type";
+      return ["flushed", "now"].includes(named.name) ? "a built-in value" : "a built-in function";
     case "binding":
       return "a name bound here";
     default:

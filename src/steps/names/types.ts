@@ -4,6 +4,7 @@ import { notAType, unknownType } from "../errors/names.js";
 import type * as ast from "../syntax/ast.js";
 import { KEYWORD_NAMES } from "../syntax/tokens.js";
 import { allTypes, typeExpressions } from "../syntax/visit.js";
+import { TIME } from "./builtin-names.js";
 import { resolveExpression } from "./expressions.js";
 import { reportRepeatedFields } from "./patterns.js";
 import type { NameContext, NameResolver } from "./scope.js";
@@ -31,6 +32,8 @@ function resolveTypeName(r: NameResolver, context: NameContext, name: ast.Name):
   if (r.isAmbiguous(symbol)) return;
   if (symbol?.kind === "type") {
     r.symbolOf.set(name, symbol);
+  } else if (name.text === TIME.name) {
+    r.symbolOf.set(name, TIME);
   } else if (symbol !== undefined) {
     r.report(notAType(name, symbol));
   } else {

@@ -30,7 +30,7 @@ type Plan = readonly (readonly PrivateLabel[])[];
 export function partialOrders(model: Model, selected: readonly number[], hasSymmetry: boolean): readonly Model[] {
   const isOfStates = (claim: number) => ["invariant", "reachable"].includes(present(model.claims[claim]).kind);
   const hasQueue = model.channels.some(({ order }) => ORDERS[order].isQueue);
-  if (isSwitchedOff("mailboxes") || !hasQueue || !selected.every(isOfStates)) return [];
+  if (isSwitchedOff("mailboxes") || !hasQueue || model.time || !selected.every(isOfStates)) return [];
   // The first member that may run alone is another one in each state of an orbit.
   if (hasSymmetry && model.symmetric.length > 0) return [];
   const [steps, ends] = [new PrivateSteps(model, selected), new MailboxEnds(programOf(model))];

@@ -10,6 +10,7 @@ import { hasPart, namesOfBinders } from "../../typed/ir/visit.js";
 import type { Program } from "../../typed/program/program.js";
 import { fromDatum, toDatum } from "../../typed/values/datum.js";
 import { hasType } from "../../typed/values/domain.js";
+import { writtenMessageOf } from "../time/messages.js";
 
 /* What the steps of a run can name. A line that names more could never fit, and a `refused` of it would say nothing. */
 
@@ -41,7 +42,9 @@ export function actorsOf({ actions, processes, channels }: Model, all: readonly 
   return [
     ...actions.map(({ name, parameters, body }) => ({ ...actor(name, parameters), body })),
     ...processes.map((process) => actor(process.name, memberBinders(process), process.labels)),
-    ...channels.flatMap(({ name, lossy, key, message }) => (lossy ? { ...actor(`lose ${name}`), key, message } : [])),
+    ...channels
+      .filter(({ lossy }) => lossy)
+      .map((each) => ({ ...actor(`lose ${each.name}`), key: each.key, message: writtenMessageOf(each) })),
   ];
 }
 

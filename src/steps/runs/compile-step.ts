@@ -14,6 +14,7 @@ import { impossibleStep, unknownPartOfStep, unknownStepOfRun, wrongCountOfArgume
 import { queryOf } from "../queries.js";
 import type * as ast from "../syntax/ast.js";
 import { isLoss } from "../syntax/runs.js";
+import { writtenMessageOf } from "../time/messages.js";
 import { type Actor, actorsOf, findImpossible, type Given, isSame } from "./actors.js";
 import { findMissingForm } from "./forms.js";
 
@@ -87,7 +88,8 @@ function errorsIn(step: ast.RunStep, { name, binders, key, labels, signatures }:
 
 /** Returns `Ask` for `lose road: Ask`, if that leaves out the fields. It is then no expression. */
 export function lostVariantOf({ name, message }: ast.RunStep, { channels }: Model): string | undefined {
-  const declared = channels.find((each) => `lose ${each.name}` === name.text)?.message;
+  const channel = channels.find((each) => `lose ${each.name}` === name.text);
+  const declared = channel && writtenMessageOf(channel);
   const type = declared?.kind === "option" ? declared.of : declared;
   if (message?.kind !== "name" || type?.kind !== "variants") return undefined;
   return type.variants.find((each) => each.name === message.text && each.fields.length > 0)?.name;

@@ -156,6 +156,7 @@ export interface ActionDeclaration extends Declared {
   readonly fairness: Fairness;
   readonly name: Name;
   readonly parameters: readonly Binder[];
+  readonly within?: Expr;
   readonly says: Template | undefined;
   readonly body: Block;
 }
@@ -166,6 +167,7 @@ export interface ProcessDeclaration extends Declared {
   readonly name: Name;
   /** At most one name in one set: `P(i in S)`. */
   readonly parameter: { readonly name: Name; readonly set: Expr } | undefined;
+  readonly within?: Expr;
   readonly locals: readonly VarDeclaration[];
   readonly body: Block;
 }
@@ -188,6 +190,7 @@ export interface ChannelDeclaration extends Declared {
   /** True for `fair lossy`. */
   readonly hasFairLoss?: true;
   readonly duplicating: boolean;
+  readonly delay?: Expr;
 }
 
 export type ClaimKind =
@@ -339,7 +342,7 @@ export interface Branch extends Block {
 
 export interface StatementOf {
   /** A label belongs to the next statement of its block. Another label or the end of the block may follow it. */
-  label: { readonly name: Name; readonly says: Template | undefined };
+  label: { readonly name: Name; readonly within?: Expr; readonly says: Template | undefined };
   /** `target` is a name, or indices and fields of one. `x += e` has the operator `+` and the value e. */
   assign: { readonly target: Expr; readonly value: Expr; readonly operator?: "+" | "-" };
   skip: object;

@@ -170,7 +170,13 @@ export function expressionsIn(d: ast.Declaration): readonly ast.Expr[] {
 }
 
 export function boundsIn(d: ast.Declaration): readonly ast.Expr[] {
-  return typesIn(d).flatMap(typeExpressions);
+  return [...typesIn(d).flatMap(typeExpressions), ...deadlinesIn(d)];
+}
+
+/** Returns the bounds after `within` and `delay`. */
+export function deadlinesIn(d: ast.Declaration): readonly ast.Expr[] {
+  if (d.kind === "channel") return definedOnly([d.delay]);
+  return definedOnly([d, ...declarationStatements(d)].map((each) => ("within" in each ? each.within : undefined)));
 }
 
 /** Returns the bounds in a type, including nested ones. */

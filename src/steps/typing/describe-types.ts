@@ -16,8 +16,9 @@ export class TypeDescriber {
     if (alias !== undefined) return alias;
     switch (t.kind) {
       case "bool":
-      case "int":
         return t.kind;
+      case "int":
+        return t.instant ? "time" : "int";
       case "range":
         return `${boundText(t.low)}..${t.high === undefined ? "" : boundText(t.high)}`;
       case "variants":

@@ -1,6 +1,6 @@
 import { observeMemory } from "../../base/memory-observer.js";
 import { differentParts, neverNone } from "../errors/types.js";
-import type { BuiltinName } from "../names/builtin-names.js";
+import { type BuiltinName, NOW } from "../names/builtin-names.js";
 import { varArgumentsOf } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { typeExpressions } from "../syntax/visit.js";
@@ -165,7 +165,7 @@ function inferName(t: Inference, e: ast.ExprNode<"name">): Type {
     case "binding":
       return t.bindingType.get(symbol) ?? ERROR_TYPE;
     case "builtin":
-      return BOOL;
+      return symbol === NOW ? INT : BOOL;
     default:
       return ERROR_TYPE;
   }

@@ -1,12 +1,13 @@
 import { cached } from "../../base/cached.js";
 import { onlyAfterType, twiceOptional } from "../errors/types.js";
+import { TIME } from "../names/builtin-names.js";
 import type * as ast from "../syntax/ast.js";
 import { variantsIn } from "../syntax/visit.js";
 import type { Inference } from "./context.js";
 import { requireFinite } from "./infinite-types.js";
 import { recordOf } from "./records.js";
 import type { Type } from "./typed-spec.js";
-import { BOOL, ERROR_TYPE, INT, setOf } from "./unify.js";
+import { BOOL, ERROR_TYPE, INT, mapParts, setOf } from "./unify.js";
 
 export function inferAnnotation(t: Inference, type: ast.TypeExpr): Type {
   return cached(t.writtenType, type, () => typeOfAnnotation(t, type));
@@ -22,8 +23,10 @@ function typeOfAnnotation(t: Inference, type: ast.TypeExpr): Type {
       return { kind: "range", low: type.low, high: type.high };
     case "namedType": {
       const symbol = t.symbol(type.name);
+      if (symbol === TIME) return { kind: "int", instant: `${type.span.start}` };
       // A type that uses itself is infinite, and already reported.
-      return (symbol?.kind === "type" ? t.namedType.get(symbol.declaration) : undefined) ?? ERROR_TYPE;
+      const named = symbol?.kind === "type" ? t.namedType.get(symbol.declaration) : undefined;
+      return withOwnInstants(named ?? ERROR_TYPE, type);
     }
     case "variantsType":
       t.report(onlyAfterType(type.span, "variants"));
@@ -55,6 +58,12 @@ function typeOfAnnotation(t: Inference, type: ast.TypeExpr): Type {
       return { kind: "function", key, value };
     }
   }
+}
+
+/** Each use of a type's name has instants of its own, which can stop ageing sooner than those of other uses. */
+function withOwnInstants(type: Type, use: ast.Node): Type {
+  if (type.kind === "int" && type.instant) return { ...type, instant: `${use.span.start}/${type.instant}` };
+  return mapParts(type, (part) => withOwnInstants(part, use));
 }
 
 const BOUND_HINT = "use a range, such as `0..9`, for `int`, and give a sequence a `max`";

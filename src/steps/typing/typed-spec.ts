@@ -75,7 +75,8 @@ export interface KeyUse {
  */
 export type Type =
   | { readonly kind: "bool" }
-  | { readonly kind: "int" }
+  /** `instant`: as in the types of `ir`. */
+  | { readonly kind: "int"; readonly instant?: string }
   | { readonly kind: "range"; readonly low: ast.Expr; readonly high: ast.Expr | undefined }
   | { readonly kind: "variants"; readonly declaration: ast.TypeDeclaration }
   | { readonly kind: "symmetric"; readonly declaration: ast.TypeDeclaration }

@@ -253,7 +253,7 @@ export class Unifier {
     const b = this.prune(right);
     if (a === b) return true;
     if (a.kind === "unknown" || !hasSameConstructor(a, b)) return false;
-    if (a.kind === "range") return isSameRange(a, b);
+    if (isNumeric(a)) return isSameRange(a, b);
     if (a.kind === "seq" && b.kind === "seq" && !isSameBound(a.max, b.max)) return false;
     if (a.kind === "function" && b.kind === "function" && !a.otherKeys !== !b.otherKeys) return false;
     const [these, those] = [partsOf(a), partsOf(b)];
@@ -282,6 +282,7 @@ function hasSameConstructor(a: Type, b: Type): boolean {
 }
 
 function isSameRange(a: Type, b: Type): boolean {
+  if (a.kind === "int" && b.kind === "int") return a.instant === b.instant;
   if (a.kind !== "range" || b.kind !== "range") return a.kind === b.kind;
   return isSameBound(a.low, b.low) && isSameBound(a.high, b.high);
 }

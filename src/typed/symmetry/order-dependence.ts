@@ -99,7 +99,7 @@ class ObstacleFinder {
     const { model } = this.#program;
     for (const each of model.initialisations) this.#visitExpr(initialExprOf(each));
     this.#visitBlock(model.init);
-    for (const { parameters, body } of model.actions) {
+    for (const { parameters, body } of model.actions.filter(({ isTick }) => !isTick)) {
       for (const { set } of parameters) this.#visitExpr(set);
       this.#visitBlock(body);
     }

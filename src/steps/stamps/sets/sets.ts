@@ -39,7 +39,7 @@ export function setVariant(
   isCovering: boolean,
   effort = 1,
 ): StampVariant | StampRefusal | undefined {
-  if (model.memory || !model.channels.some(({ order }) => ORDERS[order].isBag)) return undefined;
+  if (model.memory || model.time || !model.channels.some(({ order }) => ORDERS[order].isBag)) return undefined;
   const proofs = [model, withoutLosses(model)].map((each) => findFillingChannels(each, effort, familiesOfSteps));
   const filling = [...model.channels.keys()].filter((at) => proofs.flat().includes(at));
   if (filling.length === 0 || filling.some((at) => !ORDERS[present(model.channels[at]).order].isBag)) return undefined;

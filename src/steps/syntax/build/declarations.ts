@@ -33,6 +33,7 @@ import {
   spanOf,
   statementOf,
   typeOf,
+  withinOf,
 } from "./ohm-nodes.js";
 import { progressLineOf, stepGroupOf } from "./progress.js";
 
@@ -230,23 +231,25 @@ export const declarations: EverystepActionDict<Declaration> = {
       ...baseOf(this),
     };
   },
-  Action(fairness, _action, name, parameters, says, body) {
+  Action(fairness, _action, name, parameters, deadline, says, body) {
     return {
       kind: "action",
       fairness: fairnessOf(fairness),
       name: nameOf(name),
       parameters: optional(parameters, bindersOf) ?? [],
+      ...optional(deadline, withinOf),
       says: optional(says, templateOf),
       body: blockOf(body),
       ...baseOf(this),
     };
   },
-  Process(fairness, _process, name, parameter, open, locals, _semicolons, statements, _separators, close) {
+  Process(fairness, _process, name, parameter, deadline, open, locals, _semicolons, statements, _separators, close) {
     return {
       kind: "process",
       fairness: fairnessOf(fairness),
       name: nameOf(name),
       parameter: optional(parameter, (phrase) => ({ name: nameOf(phrase.child(1)), set: exprOf(phrase.child(3)) })),
+      ...optional(deadline, withinOf),
       locals: locals.children.map(varOf),
       body: { statements: statements.children.map(statementOf), span: cover(spanOf(open), spanOf(close)) },
       ...baseOf(this),
@@ -277,6 +280,7 @@ export const declarations: EverystepActionDict<Declaration> = {
     const forms = options.children.map((option) => option.child(0));
     const words = forms.map((form) => form.child(1).sourceString);
     const bound = forms.find((form) => form.ctorName === "ChannelOption_max");
+    const delay = forms.find((form) => form.ctorName === "ChannelOption_delay");
     const hasFairLoss = forms.some((form) => form.ctorName === "ChannelOption_fair");
     return {
       kind: "channel",
@@ -289,6 +293,7 @@ export const declarations: EverystepActionDict<Declaration> = {
       lossy: hasFairLoss || words.includes("lossy"),
       ...(hasFairLoss && { hasFairLoss }),
       duplicating: words.includes("duplicating"),
+      ...(delay && { delay: exprOf(delay.child(2)) }),
       ...baseOf(this),
     };
   },

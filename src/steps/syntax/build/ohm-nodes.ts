@@ -50,3 +50,7 @@ export function optional<T>(node: Node, build: (child: Node) => T): T | undefine
 export function fileOf(node: Node): { readonly text: string; readonly span: Span } {
   return { text: node.sourceString.slice(1, -1), span: spanOf(node) };
 }
+
+export function withinOf(deadline: Node): { readonly within: Expr } {
+  return { within: exprOf(deadline.child(1)) };
+}

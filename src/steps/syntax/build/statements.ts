@@ -13,6 +13,7 @@ import {
   spanOf,
   statementOf,
   typeOf,
+  withinOf,
 } from "./ohm-nodes.js";
 
 function statement<K extends keyof StatementOf>(source: Node, kind: K, parts: StatementOf[K]) {
@@ -45,8 +46,9 @@ export const blocks: EverystepActionDict<Block> = {
 };
 
 export const statements: EverystepActionDict<Statement> = {
-  Statement_label(name, says, _colon) {
-    return statement(this, "label", { name: nameOf(name), says: optional(says, templateOf) });
+  Statement_label(name, deadline, says, _colon) {
+    const within = optional(deadline, (phrase) => withinOf(phrase.child(1)));
+    return statement(this, "label", { name: nameOf(name), ...within, says: optional(says, templateOf) });
   },
   Statement_assign(target, sign, value) {
     const path = target.child(1).children.reduce(applyPostfix, exprOf(target.child(0)));

@@ -17,14 +17,14 @@ import type {
 } from "../ast.js";
 import { labelsIn, leadingVars } from "../visit.js";
 import type { PrintContext } from "./context.js";
-import { bindersInParentheses, exprDoc, saysLines, valueAfterSign } from "./expressions.js";
+import { bindersInParentheses, exprDoc, lineOf, saysLines, valueAfterSign } from "./expressions.js";
 import { linearizableDoc } from "./linearizable.js";
 import { braced, bracketed, commaSeparated, type SequenceItem, sequence } from "./lists.js";
 import { memoryLineDoc } from "./memory.js";
 import { comparisonDoc, narrationDoc } from "./narration.js";
 import { type Doc, group, join, line, nest } from "./pretty-printer.js";
 import { progressDoc, stepGroupDoc } from "./progress.js";
-import { blockGroup, bodyIndent, inside, outdentedCrashDoc, statementItems } from "./statements.js";
+import { blockGroup, bodyIndent, inside, outdentedCrashDoc, statementItems, withinText } from "./statements.js";
 import { definitionDoc, lastTypeDoc, mayTakeMax, parenthesise, typeDoc } from "./types.js";
 
 const FAIRNESS = { none: "", weak: "fair ", strong: "strongly fair " };
@@ -59,9 +59,15 @@ function declarationDoc(declaration: Declaration, ctx: PrintContext): Doc {
       return [`def ${name.text}`, parametersDoc(parameters, ctx), " ", blockGroup(body, ctx)];
     }
     case "action": {
-      const { fairness, name, parameters, says, body } = declaration;
+      const { fairness, name, parameters, within, says, body } = declaration;
       const head = [`${FAIRNESS[fairness]}action ${name.text}`, bindersInParentheses(parameters, ctx)];
-      return [head, saysDoc(says, parameters.at(-1) ?? name, ctx), " ", blockGroup(body, ctx)];
+      return [
+        head,
+        withinText(declaration),
+        saysDoc(says, within ?? parameters.at(-1) ?? name, ctx),
+        " ",
+        blockGroup(body, ctx),
+      ];
     }
     case "procedure":
       return [declaration.isAtomic ? "atomic " : "", procedureDoc(declaration, ctx)];
@@ -149,7 +155,7 @@ function procedureDoc({ name, parameters, result, body }: ProcedureDeclaration, 
 function processDoc(process: ProcessDeclaration, ctx: PrintContext): Doc {
   const { fairness, name, parameter, locals, body } = process;
   const scope: Doc = parameter === undefined ? "" : [`(${parameter.name.text} in `, exprDoc(parameter.set, ctx), ")"];
-  const head: Doc = [`${FAIRNESS[fairness]}process ${name.text}`, scope, " "];
+  const head: Doc = [`${FAIRNESS[fairness]}process ${name.text}`, scope, withinText(process), " "];
   const isFlat = ctx.source !== undefined && ctx.isOnOneLine(body.span) && !ctx.hasComments(body.span.end);
   const declared = locals.map((local) => declarationItem(local, ctx));
   const indent = bodyIndent(body.statements) - 2;
@@ -178,7 +184,8 @@ function channelDoc(channel: ChannelDeclaration, ctx: PrintContext): Doc {
   if (key !== undefined) docs.push(": ", typeDoc(key, ctx));
   docs.push(" of ");
   const faults = (["lossy", "duplicating"] as const).filter((option) => channel[option]);
-  const options = order === DEFAULT_ORDER ? faults : [order, ...faults];
+  const delay = channel.delay ? [`delay ${lineOf(channel.delay)}`] : [];
+  const options = [...(order === DEFAULT_ORDER ? [] : [order]), ...faults, ...delay];
   if (max === undefined) docs.push(options.length > 0 ? typeDoc(message, ctx) : lastTypeDoc(message, channel, ctx));
   else {
     docs.push(mayTakeMax(message) ? parenthesise(message, ctx) : typeDoc(message, ctx), " max ", exprDoc(max, ctx));

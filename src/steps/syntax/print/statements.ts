@@ -1,8 +1,8 @@
 import type { Span } from "../../../base/source.js";
-import type { Arm, Block, Name, Branch as NamedBlock, Statement, Template } from "../ast.js";
+import type { Arm, Block, Expr, Branch as NamedBlock, Statement, StatementNode } from "../ast.js";
 import { blocksOf } from "../visit.js";
 import type { PrintContext } from "./context.js";
-import { bindersDoc, exprDoc, patternText, saysLines, valueAfterSign } from "./expressions.js";
+import { bindersDoc, exprDoc, lineOf, patternText, saysLines, valueAfterSign } from "./expressions.js";
 import { braced, bracketed, type SequenceItem, sequence } from "./lists.js";
 import { type Doc, group, hardLine, join, line, nest, rowsDoc } from "./pretty-printer.js";
 import { typeDoc } from "./types.js";
@@ -43,8 +43,12 @@ function joinOf(statement: Statement, next: Statement | undefined, ctx: PrintCon
   return isBeside ? { joins: "if it fits" } : {};
 }
 
-function isLong({ name, says }: { readonly name: Name; readonly says: Template | undefined }): boolean {
-  return says !== undefined || name.text.length > MAX_LABEL_WIDTH;
+export function withinText({ within }: { readonly within?: Expr }): string {
+  return within === undefined ? "" : ` within ${lineOf(within)}`;
+}
+
+function isLong({ name, within, says }: StatementNode<"label">): boolean {
+  return (says ?? within) !== undefined || name.text.length > MAX_LABEL_WIDTH;
 }
 
 /** True if the author wrote the block on one line. Without a source, true if it is short. */
@@ -75,12 +79,13 @@ function statementDoc(statement: Statement, ctx: PrintContext): Doc {
   switch (statement.kind) {
     case "label": {
       const { name, says } = statement;
-      if (says === undefined) return { kind: "label", text: `${name.text}:`, column: LABEL_COLUMN };
+      const head = name.text + withinText(statement);
+      if (says === undefined) return { kind: "label", text: `${head}:`, column: LABEL_COLUMN };
       const lines = saysLines(says, ctx).map((sentence, at, all): Doc => {
         const text = sentence + (at === all.length - 1 ? ":" : "");
         return at === 0
-          ? { kind: "label", text: `${name.text} ${text}`, column: LABEL_COLUMN }
-          : { kind: "label", text, column: LABEL_COLUMN + name.text.length + 1 };
+          ? { kind: "label", text: `${head} ${text}`, column: LABEL_COLUMN }
+          : { kind: "label", text, column: LABEL_COLUMN + head.length + 1 };
       });
       return join(lines, hardLine());
     }

@@ -9,7 +9,7 @@ import type { Fault } from "../../../engine/transition-system.js";
 import type { Action, Binder, Executed, Expr, Label, Narration, Stepper, Template } from "../../ir/ir.js";
 import { eachExpr, eachTemplateExpr } from "../../ir/visit.js";
 import { toDatum } from "../../values/datum.js";
-import type { Value } from "../../values/value.js";
+import { asProduct, type Value } from "../../values/value.js";
 import { matches } from "../semantics/binders.js";
 import type { RunningProcess } from "../semantics/branches.js";
 import { type Access, type Frame, State, type StepEvent } from "../semantics/frame.js";
@@ -149,9 +149,10 @@ function witnessesOf({ accesses, program }: Frame): Pick<TraceStep, "witnesses">
 
 function messageEvent(event: StepEvent, frame: Frame): readonly MessageEvent[] {
   if (!("message" in event)) return [];
-  const channel = present(frame.program.model.channels[event.channel]).name;
+  const { name: channel, delay } = present(frame.program.model.channels[event.channel]);
+  const message = delay ? present(asProduct(event.message).items[0]) : event.message;
   const key = event.key === undefined ? undefined : toDatum(event.key);
-  return [{ kind: event.kind, channel, key, message: toDatum(event.message) }];
+  return [{ kind: event.kind, channel, key, message: toDatum(message) }];
 }
 
 /** Evaluates a `says` in the state after the step, with the parameters and the names that this branch bound. */

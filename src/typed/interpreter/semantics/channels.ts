@@ -41,7 +41,7 @@ export function send(statement: StatementNode<"send">, frame: Frame): Frame | un
   if (channel.max !== undefined && messages.size >= channel.max) return undefined;
   const isKnown = statement.isOfSet && messages.some((each) => same(each, message));
   const after = isKnown ? frame : replaceMessages(mailbox, withMessage(mailbox, message), frame);
-  return after.record({ kind: "send", channel: statement.channel, key, message });
+  return statement.isSilent ? after : after.record({ kind: "send", channel: statement.channel, key, message });
 }
 
 /**

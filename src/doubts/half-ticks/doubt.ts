@@ -1,0 +1,95 @@
+import { joinList } from "../../base/diagnostic.js";
+import { excerptOf } from "../../engine/outline.js";
+import { type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
+import type { Amendment, Doubt, Question } from "../../engine/remarks/doubt.js";
+import type { CheckResult, ClaimResult } from "../../engine/result.js";
+import type { Model } from "../../steps/model.js";
+import { TICKS } from "../../steps/names/time.js";
+import { withHalfTicks } from "../../steps/time/time.js";
+import { faultsOf, hasPassed, listAskedClaims } from "../shared/claims.js";
+
+/*
+ * Whole ticks do not cover real time: `now > t + 1` can be true before `now >= t + 2`. So the claims are checked again
+ * with each duration doubled. A violation there is one in real time, and leaves its claim undecided.
+ */
+
+/** The search gets as many states as the first one, and at least these. The interpreter is far slower. */
+const MIN_STATES = { generated: 100_000, reference: 5000 };
+
+export const halfTicks: Doubt<Model> = {
+  assumptions({ time, channels, tree }, claims) {
+    if (time === undefined) return [];
+    const clauses = time.deadlines.map((each) =>
+      channels.some(({ delay }) => delay?.name === each.name)
+        ? `that \`${each.name}\` delivers within ${each.ticks}`
+        : `that ${each.name} happens within ${each.ticks}`,
+    );
+    const message = `assumes ${clauses.length === 0 ? "no bound on any step or message" : joinList([...new Set(clauses)])}`;
+    return [remarkOn("whole ticks", { claims, span: tree.spec.name.span, message })];
+  },
+  questions: (first, model) => (first.exact ? askForHalfTicks(first, model) : []),
+  sought: "violations between ticks",
+};
+
+function askForHalfTicks(first: CheckResult, model: Model): readonly Question[] {
+  const { time, chosen, tree } = model;
+  // More behaviours cannot break a `reachable`.
+  const claims = listAskedClaims(first).filter(
+    (name) => !model.claims.some((each) => each.name === name && each.kind === "reachable"),
+  );
+  const isDiscrete = chosen?.expectations.some((each) => each.kind === "holds" && each.within.includes(TICKS));
+  if (
+    time === undefined ||
+    claims.length === 0 ||
+    (isDiscrete && !model.constraints.some(({ name }) => name === TICKS))
+  )
+    return [];
+  const span = time.countsTicks ?? tree.spec.name.span;
+  const leaveOpen = (reason: string, open = claims): Amendment => {
+    const message = `half ticks are not covered, because ${reason}`;
+    return (result) => withRemarks(result, [remarkOn("half ticks undecided", { claims: open, span, message })]);
+  };
+  const answer: Question["answer"] = async (check) => {
+    if (time.countsTicks) return leaveOpen(`\`${excerptOf(span, model)}\` counts whole ones`);
+    const halved = withHalfTicks(time.original);
+    if (halved === undefined) return leaveOpen("the durations are too long");
+    const maxStates = Math.max(first.counts.states, MIN_STATES[first.engine.name]);
+    const found = await check(halved, claims, { maxStates });
+    const asked = found.claims.filter(({ name }) => claims.includes(name));
+    const broken = asked.filter((claim) => claim.status === "fails" || faultsOf(claim, found).length > 0);
+    if (broken.length > 0) return (result) => withViolation(result, broken, found, span);
+    const open = asked.filter((claim) => !hasPassed(claim, found)).map(({ name }) => name);
+    const count = found.counts.states.toLocaleString("en-US");
+    return open.length === 0 ? (result) => result : leaveOpen(`their search was cut off at ${count} states`, open);
+  };
+  return [
+    {
+      name: "half ticks",
+      doubt: { search: "the search with half ticks", claims },
+      answer,
+      leaveOpen: (reason) => leaveOpen(reason),
+    },
+  ];
+}
+
+function withViolation(
+  result: CheckResult,
+  broken: readonly ClaimResult[],
+  found: CheckResult,
+  span: Remark["span"],
+): CheckResult {
+  const names = broken.map(({ name }) => name);
+  const reason = "whole ticks show no violation, but half ticks do";
+  const repair =
+    "If time is continuous, this is a bug of the design. Only if the real system does all its steps on the ticks of " +
+    "one clock, say so in the model: `holds I within ticks`.";
+  const claims = result.claims.map(
+    (claim): ClaimResult =>
+      names.includes(claim.name) ? { ...claim, status: "undecided", within: [], reason } : claim,
+  );
+  const failed = broken.filter(({ status }) => status === "fails");
+  const evidence = { claims: failed, faults: found.faults, premise: "if each Tick were half a tick" };
+  const remark = remarkOn("fails between ticks", { claims: names, span, message: reason, evidence });
+  const gaps = [...(result.gaps ?? []), { code: remark.code, reason, repair, claims: names }];
+  return withRemarks({ ...result, status: result.status === "fails" ? "fails" : "incomplete", claims, gaps }, [remark]);
+}

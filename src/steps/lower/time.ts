@@ -1,0 +1,44 @@
+import type * as ir from "../../typed/ir/ir.js";
+import { INT } from "../../typed/ir/terms.js";
+import { isTimed } from "../names/time.js";
+import type * as ast from "../syntax/ast.js";
+import { deadlineTooShort } from "../time/errors.js";
+import { ConstantError } from "./bounds.js";
+import type { Context } from "./context.js";
+
+/* Lowers `now` to a variable that no step changes, and evaluates the bounds. ../time/ then lets time pass. */
+
+export const NOW_SLOT = 0;
+export const NOW_PLACE = "now";
+
+/** Returns the first variable of a timed spec, and none for other specs. */
+export function declareNow({ typed: { resolved } }: Context): readonly ir.Variable[] {
+  if (!isTimed(resolved)) return [];
+  const [type, scope] = [
+    { kind: "int", instant: NOW_PLACE },
+    { kind: "hidden", labels: [] },
+  ] as const;
+  return [{ name: "now", doc: undefined, role: { kind: "variable" }, type, scope, span: resolved.spec.name.span }];
+}
+
+export function hasNow({ variables }: Pick<ir.Model, "variables">): boolean {
+  const type = variables[NOW_SLOT]?.type;
+  return type !== undefined && "instant" in type && type.instant === NOW_PLACE;
+}
+
+export function initialiseNow(variables: readonly ir.Variable[]): readonly ir.Initialisation[] {
+  return variables.slice(0, hasNow({ variables }) ? 1 : 0).map(({ span }) => {
+    const value: ir.Expr = { kind: "literal", type: INT, span, value: 0 };
+    return { slot: NOW_SLOT, initial: { kind: "value", value }, parameter: undefined, span };
+  });
+}
+
+export function lowerWithin(name: string, { within }: { readonly within?: ast.Expr }, context: Context) {
+  return within && { within: lowerDeadline(name, within, context) };
+}
+
+export function lowerDeadline(name: string, bound: ast.Expr, context: Context): ir.Deadline {
+  const ticks = context.evaluateBound(bound);
+  if (ticks < 1) throw new ConstantError(deadlineTooShort(bound.span, ticks));
+  return { name, ticks, span: bound.span };
+}

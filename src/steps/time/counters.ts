@@ -1,0 +1,165 @@
+import { present } from "../../base/present.js";
+import { readsState } from "../../typed/ir/analysis/levels.js";
+import { withoutCrash } from "../../typed/ir/crashes.js";
+import type { Binder, Block, Deadline, Expr, Statement, Stepper, Type } from "../../typed/ir/ir.js";
+import { memberBinders } from "../../typed/ir/steps.js";
+import { BOOL, patternOf } from "../../typed/ir/terms.js";
+import { namesOfBinders } from "../../typed/ir/visit.js";
+import type { Builder, Callable } from "../memory/terms.js";
+import { readsOf } from "../reduce/live-locals.js";
+import { Refusal } from "./errors.js";
+import { type Guards, isFalse } from "./guards.js";
+
+/*
+ * Each bounded instance of an action or a process counts the ticks since it was last disabled or took a step. The
+ * count is `none` in place of 0, and in each state in which the instance is disabled.
+ */
+
+/** An action, or a process with its labels. */
+export class Actor {
+  readonly binders: readonly Binder[];
+  readonly steps: readonly { readonly body: Block; readonly within?: Deadline; readonly label?: number }[];
+
+  constructor(
+    readonly stepper: Exclude<Stepper, { kind: "lose" }>,
+    readonly t: Builder,
+  ) {
+    if (stepper.kind === "action") {
+      const action = present(t.model.actions[stepper.action]);
+      [this.binders, this.steps] = [action.parameters, [action]];
+    } else {
+      const process = present(t.model.processes[stepper.process]);
+      const steps = process.labels.map((each, label) => ({ ...each, label, body: withoutCrash(each.body) }));
+      [this.binders, this.steps] = [memberBinders(process), steps.slice(0, -1)];
+    }
+  }
+
+  /** Returns the running instance as one value; undefined if there is only one. */
+  key(): Expr | undefined {
+    const names = namesOfBinders(this.binders).map((name) => this.t.use(name));
+    return names.length > 1 ? this.t.tuple(...names) : names[0];
+  }
+
+  /** Returns "the instance is at the label of the step, and the condition is true". */
+  at({ label }: Actor["steps"][number], condition: Expr, instance = this.key()): Expr {
+    const { t, stepper } = this;
+    if (stepper.kind === "action" || isFalse(condition)) return condition;
+    return t.join(
+      "and",
+      t.node("at", BOOL, { process: stepper.process, instance, labels: [present(label)] }),
+      condition,
+    );
+  }
+
+  /** Returns "the condition on the running instance is true of some instance". */
+  some(body: Expr): Expr {
+    const { t, binders } = this;
+    if (binders.length === 0 || isFalse(body)) return body;
+    return t.renamed(t.node("quantifier", BOOL, { quantifier: "exists", binders, body, site: undefined }));
+  }
+}
+
+export class Counter {
+  readonly slot: number;
+  /** The bounds that apply to some branch. */
+  readonly deadlines: readonly Deadline[];
+  /** The slots that the waits read. */
+  readonly reads: ReadonlySet<number>;
+  readonly #isReady: Callable;
+  readonly #count: Type;
+  readonly #t: Builder;
+
+  /** The actor has a step with `within`. */
+  constructor(
+    readonly actor: Actor,
+    guards: Guards,
+  ) {
+    const { t } = actor;
+    const changing = actor.binders.find(({ set }) => readsState(set, t.model));
+    if (changing) throw new Refusal("changingParameters", changing.set);
+    const waits = actor.steps.flatMap((step) =>
+      step.within ? { step, within: step.within, guard: guards.of(step.body, "unreceiving") } : [],
+    );
+    this.deadlines = waits.filter(({ guard }) => !isFalse(guard)).map(({ within }) => within);
+    const idle = waits.find(({ within }) => !this.deadlines.some(({ name }) => name === within.name));
+    if (idle) throw new Refusal("boundsNothing", idle.within);
+    this.reads = readsOf(
+      waits.map(({ guard }) => guard),
+      t.model,
+    );
+    const key = actor.key();
+    const names = namesOfBinders(actor.binders).map(patternOf);
+    const pattern = names.length > 1 ? ({ kind: "tuple", items: names } as const) : names[0];
+    const body = guards.any(waits.map(({ step, guard }) => actor.at(step, guard)));
+    this.#isReady = t.define(key ? [key.type] : [], (value) =>
+      pattern ? t.renamed(t.node("let", BOOL, { pattern, value, body })) : body,
+    );
+    const of: Type = { kind: "range", low: 1, high: Math.max(...this.deadlines.map(({ ticks }) => ticks)) };
+    this.#count = { kind: "option", of };
+    const type: Type = key ? { kind: "function", key: key.type, value: this.#count } : this.#count;
+    this.slot = t.variable("waited", type, key ? t.emptyMap(type) : t.none(of)).slot;
+    t.variables[this.slot] = { ...present(t.variables[this.slot]), scope: { kind: "hidden", labels: [] } };
+    this.#t = t;
+  }
+
+  /** True if some instance has waited as long as its bound allows. */
+  isDue(): Expr {
+    const { actor } = this;
+    const t = this.#t;
+    const cases = actor.steps.flatMap((step) =>
+      step.within ? actor.at(step, t.equal(this.#get(actor.key()), t.number(step.within.ticks))) : [],
+    );
+    return actor.some(t.join("or", ...cases));
+  }
+
+  /** Restarts the count of the running instance. */
+  clear(key = this.actor.key()): Statement {
+    return this.#put(key, this.#t.node("literal", this.#count, { value: null }));
+  }
+
+  /** Restarts the counts of the disabled instances. */
+  settle(): Block {
+    const t = this.#t;
+    return this.#forEach((key, isReady) =>
+      t.branch(t.join("and", t.not(this.#isZero(key)), t.not(isReady)), [this.clear(key)]),
+    );
+  }
+
+  /** Counts a tick for the enabled instances. */
+  raise(): Block {
+    const t = this.#t;
+    return this.#forEach((key, isReady) => {
+      const next = t.plus(t.node("require", t.number(0).type, { operand: this.#get(key) }), t.number(1));
+      return t.branch(isReady, [this.#put(key, t.if(this.#isZero(key), t.number(1), next))]);
+    });
+  }
+
+  #forEach(write: (key: Expr | undefined, isReady: Expr) => Statement): Block {
+    const t = this.#t;
+    const [own, { binders }] = [this.actor.key(), this.actor];
+    if (own === undefined) return [write(undefined, this.#isReady())];
+    const isPlain = binders.length === 1 && binders[0]?.patterns.map(({ kind }) => kind).join() === "binding";
+    const [binder, key] = t.each(t.renamed(isPlain ? present(binders[0]).set : t.collect(binders, own)));
+    return [t.statement("for", { binders: [binder], body: [write(key, this.#isReady(key))] })];
+  }
+
+  #isZero(key: Expr | undefined): Expr {
+    return this.#t.equal(this.#get(key), this.#t.node("literal", this.#count, { value: null }));
+  }
+
+  #get(key: Expr | undefined): Expr {
+    return this.#t.place(this.#placeOf(key));
+  }
+
+  #put(key: Expr | undefined, value: Expr): Statement {
+    return this.#t.statement("assign", {
+      ...this.#placeOf(key),
+      value: this.#t.check(value, this.#count),
+      implicit: "fill",
+    });
+  }
+
+  #placeOf(key: Expr | undefined) {
+    return { slot: this.slot, path: key ? [{ kind: "key", key, span: key.span } as const] : [] };
+  }
+}

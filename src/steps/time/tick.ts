@@ -1,0 +1,159 @@
+import { present } from "../../base/present.js";
+import { isTemporary } from "../../typed/ir/analysis/scopes.js";
+import type { Access, Action, Block, Deadline, Expr, Statement } from "../../typed/ir/ir.js";
+import { replaceStatements } from "../../typed/ir/visit.js";
+import { slotsWrittenIn } from "../../typed/program/program.js";
+import { NOW_SLOT } from "../lower/time.js";
+import { Builder, blockOf } from "../memory/terms.js";
+import type { Model } from "../model.js";
+import { Actor, Counter } from "./counters.js";
+import { Guards, isFalse } from "./guards.js";
+import { aged, atLeast, hasInstants, type Spans } from "./instants.js";
+
+/* Adds the step that lets time pass, the counters that can hold it up, and the premise that time goes on. */
+
+export const TICK = "Tick";
+
+/** The messages of the model have their countdowns. Also returns the bounds of `within` and `delay`. */
+export function withTick(model: Model, spans: Spans): { model: Model; deadlines: readonly Deadline[] } {
+  const t = new Builder(model, model.tree.spec.name.span);
+  const guards = new Guards(t);
+  const actors = model.steppers.flatMap((stepper) => (stepper.kind === "lose" ? [] : new Actor(stepper, t)));
+  const counters = actors.flatMap((actor) =>
+    actor.steps.some(({ within }) => within) ? new Counter(actor, guards) : [],
+  );
+  const overdue = actors.map((actor) =>
+    actor.some(guards.any(actor.steps.map((step) => actor.at(step, guards.of(step.body, "overdue"))))),
+  );
+  const due = guards.any([...counters.map((counter) => counter.isDue()), ...overdue]);
+  const isDue = isFalse(due) ? undefined : t.define([], () => due);
+  const body = [
+    ...(isDue ? [t.statement("when", { condition: t.not(isDue()), isSilent: true })] : []),
+    ...passing(counters, spans, t),
+  ];
+  const tick: Action = {
+    name: TICK,
+    doc: undefined,
+    fairness: "strong",
+    isTick: true,
+    parameters: [],
+    body,
+    says: undefined,
+    span: t.span,
+  };
+  const goesOn =
+    isDue && t.node("always", due.type, { operand: t.node("eventually", due.type, { operand: t.not(isDue()) }) });
+  const claims = model.claims.map((claim) => {
+    const right = claim.predicate;
+    if (claim.kind !== "property" || !goesOn || !right) return claim;
+    return {
+      ...claim,
+      predicate: t.at(right.span, () => t.node("implies", due.type, { left: goesOn, right, site: undefined })),
+    };
+  });
+  const { actions, processes } = withCounting(counters, t);
+  const losses = model.steppers.filter(({ kind }) => kind === "lose");
+  const steppers = [
+    ...actors.map(({ stepper }) => stepper),
+    { kind: "action", action: actions.length } as const,
+    ...losses,
+  ];
+  const deadlines = [
+    ...counters.flatMap((each) => each.deadlines),
+    ...model.channels.flatMap(({ delay }) => delay ?? []),
+  ];
+  return { model: t.complete({ ...model, actions: [...actions, tick], processes, steppers, claims }), deadlines };
+}
+
+/** Lets each step restart its own count, and those of the steps that it disables. */
+function withCounting(counters: readonly Counter[], t: Builder): Pick<Model, "actions" | "processes"> {
+  const { model } = t;
+  const endOf = (kind: "action" | "process", index: number, written: readonly number[]): Block => [
+    ...counters.flatMap((each) =>
+      Object.entries(each.actor.stepper).some(([key, at]) => key === kind && at === index) ? each.clear() : [],
+    ),
+    ...counters.flatMap((each) => (written.some((slot) => each.reads.has(slot)) ? each.settle() : [])),
+  ];
+  const actions = model.actions.map((action, index) => ({
+    ...action,
+    body: [...action.body, ...endOf("action", index, slotsWrittenIn(action.body, model))],
+  }));
+  const processes = model.processes.map((process, index) => {
+    const { pc, parameter } = process;
+    const path: Access[] = parameter ? [{ kind: "key", key: t.use(parameter), span: t.span }] : [];
+    // A wait may read the label, which only the `goto` would set.
+    const arrive = (variant: number): Block => {
+      const value = t.node("variant", t.place({ slot: pc, path }).type, { variant, arguments: [] });
+      return counters.some(({ reads }) => reads.has(pc))
+        ? [t.statement("assign", { slot: pc, path, value, implicit: "fill" })]
+        : [];
+    };
+    const labels = process.labels.map((label) => {
+      const written = [pc, ...slotsWrittenIn(label.body, model)];
+      const beforeJump = (each: Statement) =>
+        each.kind === "goto" ? [...arrive(each.label), ...endOf("process", index, written), each] : undefined;
+      return { ...label, body: replaceStatements(label.body, beforeJump) };
+    });
+    return { ...process, labels };
+  });
+  return { actions, processes };
+}
+
+/** A tick that changes nothing is no step, so that it hides no deadlock. */
+function passing(counters: readonly Counter[], spans: Spans, t: Builder): Block {
+  const { variables, channels, processes } = t.model;
+  const ageing = variables.flatMap((variable, slot): Block => {
+    const { role, type } = variable;
+    const channel = role.kind === "channel" ? channels[role.channel] : undefined;
+    if (slot === NOW_SLOT || isTemporary(variable) || !(hasInstants(type) || channel?.delay)) return [];
+    const keys = channel?.key
+      ? t.domain(channel.key)
+      : role.kind === "local"
+        ? processes[role.process]?.set
+        : undefined;
+    const age = (key: Expr | undefined): Block => {
+      const place = { slot, path: key ? [{ kind: "key", key, span: t.span } as const] : [] };
+      if (role.kind === "channel") return ageMailbox(role.channel, key, t.place(place), place.path, spans, t);
+      return [t.statement("assign", { ...place, value: aged(t.place(place), spans, t) })];
+    };
+    if (keys === undefined) return age(undefined);
+    const [binder, key] = t.each(t.renamed(keys));
+    return [t.statement("for", { binders: [binder], body: age(key) })];
+  });
+  const changes = [...counters.flatMap((each) => each.raise()), ...ageing];
+  const slots = [...new Set(slotsWrittenIn(changes, t.model))];
+  const settling = counters.flatMap((each) => (slots.some((slot) => each.reads.has(slot)) ? each.settle() : []));
+  return blockOf((out) => {
+    const isSame = slots.map((slot) => t.equal(t.bind(t.place({ slot, path: [] }), out), t.place({ slot, path: [] })));
+    out.push(...changes, ...settling, t.statement("when", { condition: t.not(t.all(isSame)), isSilent: true }));
+  });
+}
+
+/** Sends all messages again, because ageing can change their order. */
+function ageMailbox(
+  channel: number,
+  key: Expr | undefined,
+  mailbox: Expr,
+  path: readonly Access[],
+  spans: Spans,
+  t: Builder,
+): Block {
+  const { slot, delay, message: type } = present(t.model.channels[channel]);
+  const body = blockOf((out) => {
+    const old = t.bind(mailbox, out);
+    const [binder, index] = t.each(t.positions(old));
+    const resending = blockOf((inner) => {
+      const older = t.bind(aged(t.element(old, index), spans, t), inner);
+      const message = delay
+        ? t.tuple(t.field(older, 0), atLeast(0, t.plus(t.field(older, 1), t.number(-1)), t))
+        : older;
+      inner.push(t.statement("send", { channel, key, message: t.check(message, type), isSilent: true }));
+    });
+    const value = t.check(t.node("seq", old.type, { elements: [] }), old.type);
+    out.push(
+      t.statement("assign", { slot, path, value, implicit: "fill" }),
+      t.statement("for", { binders: [binder], body: resending }),
+    );
+  });
+  return [t.branch(t.less(t.number(0), t.len(mailbox)), body)];
+}

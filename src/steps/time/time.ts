@@ -1,0 +1,136 @@
+import type { Diagnostic } from "../../base/diagnostic.js";
+import { present } from "../../base/present.js";
+import type { Span } from "../../base/source.js";
+import { hasAbstractFairness } from "../../engine/outline.js";
+import type { Expr, Statement, Type } from "../../typed/ir/ir.js";
+import { replaceParts } from "../../typed/ir/replace.js";
+import { INT } from "../../typed/ir/terms.js";
+import { hasNow } from "../lower/time.js";
+import type { Rewritten } from "../memory/memory.js";
+import { Builder } from "../memory/terms.js";
+import type { Model } from "../model.js";
+import { declarationSpan, type ResolvedSpec } from "../names/symbols.js";
+import { isTimed } from "../names/time.js";
+import { Refusal, refusalOf } from "./errors.js";
+import { Inference } from "./infer.js";
+import { clamped, floorOf, hasInstants, hasInstantsAsKeys, instantsIn, placeOf, type Spans } from "./instants.js";
+import { Countdowns } from "./messages.js";
+import { FAR } from "./shapes.js";
+import { TICK, withTick } from "./tick.js";
+
+/*
+ * Rewrites a timed spec to bounded numbers and one more step. See docs/internals/time.md.
+ *
+ *     var heard: time = now                    var heard: -7..0 = 0
+ *     when now - heard >= 7              →     when 0 - heard >= 7
+ *                                              action Tick { heard := max(heard - 1, -7) }
+ */
+
+/** The copy of a spec ends with `count` shows, which are evaluated in the states of `searched`. */
+interface Queries {
+  readonly searched: Model;
+  readonly count: number;
+}
+
+/** Returns a model without time as it is. */
+export function withTime(model: Model, queries?: Queries): Rewritten {
+  try {
+    const abstract = model.claims.find(({ refinement }) => refinement && hasNow(refinement.abstract));
+    if (abstract) throw new Refusal("timedAbstract", abstract);
+    return { model: hasNow(model) ? rewrite(model, queries) : model, diagnostics: [] };
+  } catch (error) {
+    if (error instanceof Refusal) return { model: undefined, diagnostics: [error.diagnostic] };
+    throw error;
+  }
+}
+
+/** Returns the same spec with each duration doubled; undefined if its numbers would be too large. */
+export function withHalfTicks(original: Model): Model | undefined {
+  const { durations } = new Inference(original).arithmetic;
+  const doubled = replaceParts(original, (part, old) => {
+    if ("ticks" in part && "span" in part) return { ...part, ticks: 2 * Number(part.ticks) };
+    const side = durations.get(old as Expr);
+    if (side === undefined) return part;
+    const right = (part as Record<typeof side, Expr>)[side];
+    const node = { type: INT, span: right.span };
+    return {
+      ...part,
+      [side]: { kind: "arithmetic", ...node, operator: "*", left: { kind: "literal", ...node, value: 2 }, right },
+    };
+  });
+  return withTime(doubled).model;
+}
+
+/** Finds what rules out time before the spec is lowered. `every` is present in a proof. */
+export function findRefusalOfTime(
+  resolved: ResolvedSpec,
+  memory: { readonly span: Span } | undefined,
+  every: readonly string[] | undefined,
+): Diagnostic | undefined {
+  const tick = resolved.globals.get(TICK);
+  const isStep = tick?.kind === "action" || tick?.kind === "process";
+  if (!(memory || every || isStep) || !isTimed(resolved)) return undefined;
+  if (isStep) return refusalOf("namedTick", present(declarationSpan(tick)));
+  return memory ? refusalOf("withMemory", memory.span) : refusalOf("inProof", resolved.spec.name.span);
+}
+
+function rewrite(original: Model, queries?: Queries): Model {
+  const shown = original.shows.slice(original.shows.length - (queries?.count ?? 0));
+  if (queries && !queries.searched.time) throw new Refusal("untimedQuery", present(shown[0]));
+  refuseDeclarations(original);
+  const inference = new Inference(original, queries && spansOfCopy(original, queries.searched));
+  for (const show of shown) inference.addQuery(show);
+  const spans = inference.floors.solve();
+  const { model, deadlines } = withTick(withStores(original, spans), spans);
+  const unfair = original.claims.find((_, at) => deadlines.length > 0 && hasAbstractFairness(at, original));
+  if (unfair) throw new Refusal("abstractFairness", unfair);
+  const { countsTicks } = inference.arithmetic;
+  return { ...withRanges(model, spans), time: { original, deadlines, countsTicks } };
+}
+
+function refuseDeclarations({ variables, channels, claims }: Model): void {
+  const keyed = variables.find(({ type }) => hasInstantsAsKeys(type));
+  if (keyed) throw new Refusal("inSet", keyed);
+  const fair = channels.find(({ hasFairLoss, delay, message }) => hasFairLoss && (delay || hasInstants(message)));
+  if (fair) throw new Refusal("fairLoss", present(variables[fair.slot]));
+  for (const { linearizable, span } of claims) {
+    const types = linearizable?.operations.flatMap(({ parameters, result }) => [...parameters, result]) ?? [];
+    if ([...types, linearizable?.value.type].some((type) => type && hasInstants(type)))
+      throw new Refusal("inCalls", { span });
+  }
+}
+
+/** A copy has the same variables, but may have other names for their places. */
+function spansOfCopy(copy: Model, searched: Model): Spans {
+  const ranges = searched.variables.flatMap(({ type }) => instantsIn(type));
+  const places = copy.variables.flatMap(({ type }) => instantsIn(type));
+  return new Map(places.map((type, at) => [present(placeOf(type)), ranges[at] as Extract<Type, { kind: "range" }>]));
+}
+
+/** Clamps each stored instant to its floor, and gives the delayed messages their countdowns. */
+function withStores(model: Model, spans: Spans): Model {
+  const t = new Builder(model, model.tree.spec.name.span);
+  const countdowns = new Countdowns(t);
+  const inExpr = (expr: Expr): Expr => {
+    if (expr.kind === "check") return clamped(expr.operand, expr.type, spans, t) ?? expr;
+    // Outside its call, a local stays at its floor.
+    if (expr.kind === "literal" && placeOf(expr.type)) return { ...expr, value: floorOf(expr.type, spans) };
+    return countdowns.inExpr(expr);
+  };
+  const changed = replaceParts(model, (part) => {
+    if (!("kind" in part && "span" in part)) return part;
+    return t.at(part.span as Span, () =>
+      "type" in part ? inExpr(part as Expr) : countdowns.inStatement(part as Statement),
+    );
+  });
+  return { ...changed, variables: t.variables, channels: countdowns.channels, bindings: t.bindings };
+}
+
+function withRanges(model: Model, spans: Spans): Model {
+  return replaceParts(model, (part) => {
+    const instant = placeOf(part as Type);
+    if (instant === undefined) return part;
+    const { low = 0, high = 0 } = spans.get(instant) ?? {};
+    return { kind: "range", low, ...(high < FAR ? { high } : { high: FAR, isOpen: true }), instant };
+  });
+}
