@@ -18,13 +18,13 @@ const MIN_STATES = { generated: 100_000, reference: 5000 };
 
 export const halfTicks: Doubt<Model> = {
   assumptions({ time, channels, tree }, claims) {
-    if (time === undefined) return [];
+    if (time === undefined || claims.length === 0) return [];
     const clauses = time.deadlines.map((each) =>
       channels.some(({ delay }) => delay?.name === each.name)
         ? `that \`${each.name}\` delivers within ${each.ticks}`
         : `that ${each.name} happens within ${each.ticks}`,
     );
-    const message = `assumes ${clauses.length === 0 ? "no bound on any step or message" : joinList([...new Set(clauses)])}`;
+    const message = `assumes ${clauses.length === 0 ? "nothing about how soon a step happens" : joinList([...new Set(clauses)])}`;
     return [remarkOn("whole ticks", { claims, span: tree.spec.name.span, message })];
   },
   questions: (first, model) => (first.exact ? askForHalfTicks(first, model) : []),

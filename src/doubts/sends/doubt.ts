@@ -24,7 +24,7 @@ export function remarksOnSends(model: Model, claims: readonly string[]): Remark[
 }
 
 function examineSends(model: Model): readonly Remark[] {
-  const written = asWritten(model);
+  const written = model.time?.original ?? asWritten(model);
   const split = (model.memory?.splitSteps ?? []).map((step) => labelAt(step, written).body);
   const found = withinStack(() => [
     ...findAtomicBroadcasts(new KnownValues(programOf(written)), split),

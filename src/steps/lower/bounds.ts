@@ -6,7 +6,8 @@ import { boundText } from "../errors/quote-expression.js";
 import type { AnySymbol, DefinitionSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { isInProgressBlock } from "../syntax/progress.js";
-import { declarationsOf } from "../syntax/visit.js";
+import { deadlinesIn, declarationsOf } from "../syntax/visit.js";
+import { deadlineTooShort } from "../time/errors.js";
 import type { Context } from "./context.js";
 import { interpretBound } from "./interpreted-bounds.js";
 
@@ -132,6 +133,11 @@ export function checkBounds(context: Context): void {
       reportErrorsOfBounds(written, context, () => checkType(written, context));
   for (const { max } of declarationsOf(context.typed.resolved.spec.declarations, "channel"))
     if (max !== undefined) reportErrorsOfBounds(max, context, () => requireBuffer(max, context));
+  for (const bound of context.typed.resolved.spec.declarations.flatMap(deadlinesIn))
+    reportErrorsOfBounds(bound, context, () => {
+      const ticks = evaluateBound(bound, context);
+      if (ticks < 1) throw new ConstantError(deadlineTooShort(bound.span, ticks));
+    });
 }
 
 /** An error in a constant or a definition gets a note at the bounds that need it. */

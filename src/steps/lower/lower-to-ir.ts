@@ -10,6 +10,7 @@ import type * as ast from "../syntax/ast.js";
 import { isSetting, modelsOf } from "../syntax/inheritance.js";
 import { DEADLOCK, NO_DEADLOCK } from "../syntax/progress.js";
 import { declarationsOf, isClaim } from "../syntax/visit.js";
+import { lowerWithin } from "../time/lower.js";
 import type { TypedSpec } from "../typing/typed-spec.js";
 import { ConstantError, checkBounds, reportConstantErrors } from "./bounds.js";
 import { initialiseCells } from "./calls/cells.js";
@@ -36,7 +37,6 @@ import { giveNumbers, lowerRefinement } from "./refinement.js";
 import { lowerBlock } from "./statements.js";
 import { constantToVary, SymbolicConstants } from "./symbolic-constants.js";
 import { withSymbolicSets } from "./symbolic-sets.js";
-import { lowerWithin } from "./time.js";
 import { assignSlots, lowerChannel, lowerInitialisations, programCounterOf } from "./variables.js";
 
 export interface Lowered {

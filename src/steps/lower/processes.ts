@@ -3,6 +3,7 @@ import { usesUnboundName } from "../../typed/ir/analysis/unbound-names.js";
 import type * as ir from "../../typed/ir/ir.js";
 import { crashOf } from "../processes/labels.js";
 import type * as ast from "../syntax/ast.js";
+import { lowerWithin } from "../time/lower.js";
 import { describeCall } from "./calls/calls.js";
 import { type CopiedLabel, stackOf } from "./calls/copies.js";
 import { cellsOnStack } from "./calls/frames.js";
@@ -13,7 +14,6 @@ import { lowerValue } from "./expressions.js";
 import { lowerNarration } from "./narration.js";
 import { startOfStep } from "./places.js";
 import { lowerBlock } from "./statements.js";
-import { lowerWithin } from "./time.js";
 
 /*
  * A *copy* is the body of the process, or of a procedure for one chain of calls (calls/copies.ts). If a process calls

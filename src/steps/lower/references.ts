@@ -3,6 +3,7 @@ import { hasPart } from "../../typed/ir/visit.js";
 import { NOW } from "../names/builtin-names.js";
 import { type AnySymbol, type DefinitionSymbol, type ProcessSymbol, processNamedBy } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
+import { NOW_SLOT } from "../time/lower.js";
 import { labelsOfPath } from "./calls/copies.js";
 import { readLasting } from "./calls/lasting-names.js";
 import { asKind, type Context, lookUp, readBinding } from "./context.js";
@@ -11,7 +12,6 @@ import { emptyMap } from "./maps.js";
 import { lowerFlushed } from "./memory.js";
 import { withPatternsOf } from "./pattern-parameters.js";
 import { lowerCallOfRecursive, lowerComponent } from "./recursion.js";
-import { NOW_SLOT } from "./time.js";
 import { readTarget } from "./var-parameters.js";
 
 export function lowerName(expr: ast.ExprNode<"name">, node: NodeBase, context: Context): ir.Expr {

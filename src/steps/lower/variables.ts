@@ -3,11 +3,11 @@ import { isSparse } from "../../typed/ir/sizes.js";
 import type { ProcessSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { declarationsOf } from "../syntax/visit.js";
+import { declareNow, initialiseNow, lowerDeadline } from "../time/lower.js";
 import { type Layout, layOut } from "./calls/copies.js";
 import { allocateFrames } from "./calls/frames.js";
 import { asKind, type Context, lookUp } from "./context.js";
 import { lowerChecked } from "./expressions.js";
-import { declareNow, initialiseNow, lowerDeadline } from "./time.js";
 
 /** Assigns a slot to every variable and channel, and to the label and the locals of every process, in this order. */
 export function assignSlots(

@@ -1,9 +1,10 @@
 import type { CompletionItem } from "../../base/editor/protocol.js";
 import { characterAt, isInside } from "../../base/source.js";
-import { builtins, FLUSHED, hidesBuiltin } from "../names/builtin-names.js";
+import { builtins, FLUSHED, hidesBuiltin, NOW } from "../names/builtin-names.js";
 import { followWrittenPath } from "../names/label-paths.js";
 import { isLinearizable } from "../names/linearizable.js";
 import type { AnySymbol, ProcedureSymbol, ResolvedSpec, Routine } from "../names/symbols.js";
+import { isTimed } from "../names/time.js";
 import type * as ast from "../syntax/ast.js";
 import { isReserved } from "../syntax/errors.js";
 import { hasMemoryModel } from "../syntax/memory.js";
@@ -44,7 +45,7 @@ const DECLARATIONS =
 const EXPRESSIONS =
   "not forall exists if let match fold the enabled taken true false none always eventually and or in union intersect " +
   "subset div mod with until at";
-const TYPES = "bool int set seq symmetric";
+const TYPES = "bool int set seq symmetric time";
 const EXPECTATIONS =
   "holds fails proved deadlock states steps depth reduced within in and for compare view ends " +
   "memory except max up atomic fence";
@@ -305,6 +306,7 @@ class Completion {
             .filter((name) => !hidesBuiltin(this.analysis.resolved.globals.get(name)))
             .map((name) => itemOf({ kind: "builtin", name })),
           ...(this.#mayUseFlushed() ? [itemOf(FLUSHED)] : []),
+          ...(isTimed(this.analysis.resolved) && !this.analysis.resolved.globals.has(NOW.name) ? [itemOf(NOW)] : []),
           ...keywords(EXPRESSIONS),
         ];
         return fittingFirst(all, this.analysis, this.start);

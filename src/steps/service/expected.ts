@@ -122,7 +122,7 @@ export function expectedAt(before: readonly Token[], source: Source, start: numb
   if (NAMING.has(last) && (open < 0 || last === "var")) return "new name";
   const isInBody = before[open]?.text === "{" && !OPEN.has(before[open - 1]?.text ?? "");
   if (kind === "model" && (open < 0 || isInBody)) return expectedInModel(before, open < 0);
-  if (kind === "channel" && open < 0 && last === ",") return { words: "fifo lossy fair duplicating max" };
+  if (kind === "channel" && open < 0 && last === ",") return { words: "fifo lossy fair duplicating max delay" };
   if (kind === "channel" && last === "fair" && before.at(-2)?.text === ",") return { words: "lossy" };
   if (["seq", "set", "subset"].includes(last)) return { words: "of" };
   if (last === "is" && !isFirst && isValueEnd(before.at(-2))) return "variant";

@@ -4,7 +4,7 @@ import type { Source, Span } from "../../base/source.js";
 import { briefText } from "../../engine/datum-text.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { toDatum } from "../../typed/values/datum.js";
-import { builtins, FLUSHED } from "../names/builtin-names.js";
+import { builtins, FLUSHED, NOW, TIME } from "../names/builtin-names.js";
 import { type DefinitionSymbol, describeKind, isVarParameter, type ResolvedSpec } from "../names/symbols.js";
 import { TypeDescriber } from "../typing/describe-types.js";
 import type { Type, TypedSpec } from "../typing/typed-spec.js";
@@ -49,6 +49,8 @@ export function kindText(named: Named): string {
 export function docOf(named: Named): string | undefined {
   if (named.kind === "builtin" && (named.name === "min" || named.name === "max"))
     return "Uses the order of `<`: sets and sequences compare by size, then by their elements.";
+  if (named === NOW) return "The present instant. Steps take no time, and whole ticks pass between them.";
+  if (named === TIME) return "The type of instants. Add a duration to one, or compare it with `now`.";
   if (named === FLUSHED) return "True if no unfinished step has had an effect, and no write waits in a buffer.";
   if (!("declaration" in named)) return undefined;
   return "doc" in named.declaration ? named.declaration.doc : undefined;

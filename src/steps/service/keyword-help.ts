@@ -41,6 +41,7 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["lossy", "A `lossy` channel can lose any message, in a step of its own."],
   ["fair lossy", "`fair lossy` assumes that a message that is lost infinitely often is received infinitely often."],
   ["duplicating", "In a `duplicating` channel, `receive` removes the message or leaves it there."],
+  ["delay", "`delay 2`: a message that a step can receive arrives, or is lost, within 2 ticks of its `send`."],
   ["max", "`max n`: a longer sequence is an error. A `send` to a full mailbox waits, so real senders must too."],
   ["invariant", "`invariant Name: p` claims that p is true in every reachable state."],
   [
@@ -82,7 +83,7 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["proved", "`proved A, B`: the model expects that `everystep prove` proves A and B by induction."],
   ["every", "`proved A for every N`: the proof covers each value of the constant N that the assumptions allow."],
   ["fails", "`fails A in 7 steps`: the model expects A to fail, with a shortest counterexample of 7 steps."],
-  ["within", "`holds A within C`: the model expects A to hold in the search that the constraint C bounds."],
+  ["within", "`within 2`: a step that stays enabled happens within 2 ticks. `holds A within C`: C bounds the search."],
   ["bounded", "`bounded messages 3, numbers 2` or `bounded events 7, late 0` checks only within these bounds."],
   ["reduced", "The model is checked as with `--reduce`: it has fewer states, and the same verdicts."],
   ["memory sequential, sequential", "`memory sequential`: each read and each write of a shared variable is a step."],

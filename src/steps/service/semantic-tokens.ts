@@ -1,13 +1,14 @@
 import { positionAt } from "../../base/editor/positions.js";
 import type { SemanticTokens } from "../../base/editor/protocol.js";
 import { isInside, type Source, type Span } from "../../base/source.js";
+import { NOW, TIME } from "../names/builtin-names.js";
 import { isAssignable } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { isReserved } from "../syntax/errors.js";
 import { MEMORY_LEVELS, MEMORY_LINE_WORDS } from "../syntax/memory.js";
 import { NO_DEADLOCK } from "../syntax/progress.js";
 import { DECLARING, type Token } from "../syntax/tokens.js";
-import { declarationStatements } from "../syntax/visit.js";
+import { declarationStatements, declarationsOf } from "../syntax/visit.js";
 import type { Analysis } from "./document.js";
 import type { ParsedText } from "./incremental-parser.js";
 import { NAME_KINDS, type Occurrence } from "./occurrences.js";
@@ -100,6 +101,13 @@ function typeAt({ tokens, spec }: ParsedText, index: number): TokenType | undefi
   const type = typeOf(token, tokens[index - 1]?.text, tokens[index + 1]?.text);
   const { start } = token.span;
   if (token.text === "like" && tokens[index - 2]?.text === "model") return "keyword";
+  if (
+    token.text === "delay" &&
+    tokens[index - 1]?.text === "," &&
+    declarationsOf(spec.declarations, "channel").some(({ span }) => isInside(token.span, span)) &&
+    tokens[index + 1]?.text !== ":"
+  )
+    return "keyword";
   if (spec.runs?.some((run) => isWordOfRun(token, run))) return "keyword";
   if (PROGRESS_WORDS.has(token.text) && progressPhrases(spec).some(({ span }) => span.start === start))
     return "keyword";
@@ -196,7 +204,12 @@ function pieceOf({ span, named, isDeclaration }: Occurrence): Piece {
   const builtIn = named.kind === "builtin" ? BUILT_IN : 0;
   return {
     span,
-    type: named.kind === "binding" && named.isVar ? "variable" : NAME_KINDS[named.kind].token,
+    type:
+      named === TIME
+        ? "type"
+        : named === NOW || (named.kind === "binding" && named.isVar)
+          ? "variable"
+          : NAME_KINDS[named.kind].token,
     modifiers: (isDeclaration ? DECLARATION : 0) | readonly | builtIn,
   };
 }

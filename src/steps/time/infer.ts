@@ -20,11 +20,11 @@ import { fairGroupsOf, memberBinders } from "../../typed/ir/steps.js";
 import { patternOf } from "../../typed/ir/terms.js";
 import { blocksOf, childrenOf, ownExpressions, subpatternsOf } from "../../typed/ir/visit.js";
 import { eachSearchedPart } from "../../typed/program/program.js";
-import { NOW_SLOT } from "../lower/time.js";
 import { Arithmetic, asNumbers, exactly, mixed, PRESENT, requirePlain } from "./arithmetic.js";
 import { type Reason, Refusal } from "./errors.js";
 import { Floors } from "./floors.js";
 import { hasInstants, type Spans } from "./instants.js";
+import { NOW_SLOT } from "./lower.js";
 import {
   FAR,
   isLeaf,

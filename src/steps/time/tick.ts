@@ -3,12 +3,12 @@ import { isTemporary } from "../../typed/ir/analysis/scopes.js";
 import type { Access, Action, Block, Deadline, Expr, Statement } from "../../typed/ir/ir.js";
 import { replaceStatements } from "../../typed/ir/visit.js";
 import { slotsWrittenIn } from "../../typed/program/program.js";
-import { NOW_SLOT } from "../lower/time.js";
 import { Builder, blockOf } from "../memory/terms.js";
 import type { Model } from "../model.js";
 import { Actor, Counter } from "./counters.js";
 import { Guards, isFalse } from "./guards.js";
 import { aged, atLeast, hasInstants, type Spans } from "./instants.js";
+import { NOW_SLOT } from "./lower.js";
 
 /* Adds the step that lets time pass, the counters that can hold it up, and the premise that time goes on. */
 

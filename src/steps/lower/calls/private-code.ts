@@ -13,6 +13,7 @@ import {
   type Offence,
 } from "../../errors/private-code.js";
 import { findLive, findObserved, type Slots } from "../../reduce/live-locals.js";
+import { hasNow } from "../../time/lower.js";
 import { type Context, lookUp } from "../context.js";
 import type { GuestCode } from "../places.js";
 
@@ -59,7 +60,14 @@ export function checkGuestCode(model: ir.Model, context: Context): readonly Join
       return claims.length === 0 ? [] : [{ variable: name, readers: claims }];
     });
     if (assignments.length > 0) claimed.set(code, assignments);
-    const found = statements.flatMap((statement) => offencesOf(statement, privacy, model));
+    // A local of a procedure has no other instant to start with. Like an argument, it gets that of the call.
+    const mayReadNow = (each: ir.Statement): boolean =>
+      code.statement.kind === "var" && each.kind === "assign" && model.variables[each.slot]?.scope?.kind === "named";
+    const found = statements.flatMap((statement) =>
+      offencesOf(statement, privacy, model).filter(
+        ({ name }) => !(name === "now" && hasNow(model) && mayReadNow(statement)),
+      ),
+    );
     const offence = found.find(({ kind }) => kind !== "claimed");
     if (offence !== undefined) offences.set(code, offence);
     else if (found[0] !== undefined)

@@ -239,7 +239,7 @@ export function listDeclaredFairness(program: Program): AssumedFairness[] {
   };
   return [
     ...fairness.filter(({ condition }) => condition !== undefined).map(describe),
-    ...[...processes, ...actions].flatMap(({ fairness: strength, name }) =>
+    ...[...processes, ...actions.filter(({ isTick }) => !isTick)].flatMap(({ fairness: strength, name }) =>
       strength === "none" ? [] : { strength, name },
     ),
     ...fairness.filter(({ condition }) => condition === undefined).map(describe),

@@ -1,12 +1,10 @@
 import type * as ir from "../../typed/ir/ir.js";
 import { INT } from "../../typed/ir/terms.js";
+import type { Context } from "../lower/context.js";
 import { isTimed } from "../names/time.js";
 import type * as ast from "../syntax/ast.js";
-import { deadlineTooShort } from "../time/errors.js";
-import { ConstantError } from "./bounds.js";
-import type { Context } from "./context.js";
 
-/* Lowers `now` to a variable that no step changes, and evaluates the bounds. ../time/ then lets time pass. */
+/* Lowers `now` to a variable that no step changes, and evaluates the bounds. time.ts then lets time pass. */
 
 export const NOW_SLOT = 0;
 export const NOW_PLACE = "now";
@@ -38,7 +36,5 @@ export function lowerWithin(name: string, { within }: { readonly within?: ast.Ex
 }
 
 export function lowerDeadline(name: string, bound: ast.Expr, context: Context): ir.Deadline {
-  const ticks = context.evaluateBound(bound);
-  if (ticks < 1) throw new ConstantError(deadlineTooShort(bound.span, ticks));
-  return { name, ticks, span: bound.span };
+  return { name, ticks: context.evaluateBound(bound), span: bound.span };
 }

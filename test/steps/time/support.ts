@@ -1,0 +1,27 @@
+import { check } from "../../../src/agenda/check.js";
+import type { InternalOptions } from "../../../src/check/options.js";
+import type { CheckResult } from "../../../src/engine/result.js";
+import { compile, type ProofCompileOptions } from "../../../src/steps/compile.js";
+import { textOf } from "../../support/models.js";
+import { modelOf } from "../../support/spec.js";
+
+export const trap = (name: string): string => textOf(`test/steps/time/traps/${name}.steps`);
+export const design = (name: string): string => textOf(`test/steps/time/designs/${name}.steps`);
+
+/** Checks the first model of a spec. */
+export function checked(text: string, options: InternalOptions = {}): Promise<CheckResult> {
+  const [, first] = /^model (\w+)/m.exec(text) ?? [];
+  return check(modelOf(text, first), { engine: "reference", workers: 1, ...options });
+}
+
+export function failing({ claims, faults }: CheckResult): string[] {
+  return [...claims.filter(({ status }) => status === "fails").map(({ name }) => name), ...faults.map(() => "error")];
+}
+
+/** `E0541 a == b` */
+export function errorsOf(text: string, options: ProofCompileOptions = {}): string[] {
+  const { diagnostics, source } = compile(text, options);
+  return diagnostics
+    .filter(({ severity }) => severity === "error")
+    .map(({ code, span }) => `${code} ${span && source.slice(span)}`);
+}
