@@ -7,7 +7,9 @@ import { type Gap, Obstacles } from "./obstacles.js";
 import { type ProofState, provableSubjects } from "./proof-state.js";
 import { NO_ANSWER, NO_BOUND, type ProofVerdict } from "./result.js";
 import { describePlace } from "./unanswered.js";
-import type { Subject } from "./verdicts.js";
+import { type Subject, UNFINISHED } from "./verdicts.js";
+
+type Why = Pick<ProofVerdict, "reason" | "cause">;
 
 const MAY_LACK_LEAST =
   "the solver found neither a proof nor a counterexample, so a `least` line or an invariant may be missing";
@@ -28,8 +30,8 @@ export function explainUndecided(state: ProofState, deadline: Deadline): void {
   if (obstacles === undefined) return;
   const lacksBound = proof === undefined && written?.failures.get("room")?.kind === "broken";
   const isUnbounded = doubt === undefined && lacksBound && !obstacles.isKept("room");
-  const common = isUnbounded ? (state.growth ?? NO_BOUND) : doubt;
-  const cause = isUnbounded ? "no bound" : undefined;
+  const doubted = doubt === undefined ? undefined : { reason: doubt };
+  const common: Why | undefined = isUnbounded ? { reason: state.growth ?? NO_BOUND, cause: "no bound" } : doubted;
 
   const dropped = [...(written?.failures.keys() ?? [])].filter((goal) => goal !== "room");
   const isAssumed = (goal: Subject): boolean => goal === "errors" || isHypothesis(goal, state.problem.model);
@@ -46,8 +48,8 @@ export function explainUndecided(state: ProofState, deadline: Deadline): void {
     if (gap !== undefined && (gap.counterexample !== undefined || before.length === 0)) {
       const { obstacle, counterexample, source, isUnanswered, isDoubtful } = gap;
       const mayLackLeast = state.sizes && (isUnanswered || isDoubtful) && isStatePremise(subject, state.problem.model);
-      const reason = common ?? (mayLackLeast ? MAY_LACK_LEAST : describeGap(gap, subject));
-      verdicts.set(subject, { status: "undecided", reason, cause, obstacle, counterexample }, source);
+      const why = common ?? (mayLackLeast ? { reason: MAY_LACK_LEAST } : describeGap(gap, subject));
+      verdicts.set(subject, { status: "undecided", ...why, obstacle, counterexample }, source);
       roots.add(subject);
     } else {
       const support = gap === undefined ? (unlessRefused(() => obstacles.supportOf(subject)) ?? []) : before;
@@ -62,11 +64,9 @@ export function explainUndecided(state: ProofState, deadline: Deadline): void {
     const needed = new Set<Subject>([subject, "errors"]);
     for (const each of needed) for (const claim of supports.get(each) ?? []) needed.add(claim);
     const waitsFor = [...roots].flatMap((root) => (root !== "errors" && needed.has(root) ? verdicts.nameOf(root) : []));
-    const reason = common ?? describeWait(waitsFor, roots.has("errors"));
     verdicts.set(subject, {
       status: "undecided",
-      reason,
-      cause,
+      ...(common ?? describeWait(waitsFor, roots.has("errors"))),
       counterexample: undefined,
       ...(waitsFor.length > 0 && { waitsFor }),
     });
@@ -97,17 +97,16 @@ export function refusedVerdict({ source, span, ...rest }: Diagnostic, table: Sou
   return { status: "undecided", reason: message, refusal: { ...rest, message, notes, ...moved } };
 }
 
-function describeGap({ obstacle, counterexample, isUnanswered }: Gap, subject: Subject): string {
-  if (obstacle === undefined) return "it does not follow from the invariants";
+function describeGap({ obstacle, counterexample, isUnanswered }: Gap, subject: Subject): Why {
+  if (obstacle === undefined) return { reason: "it does not follow from the invariants" };
   const place = describePlace(obstacle.step);
-  if (counterexample === undefined)
-    return isUnanswered ? `${NO_ANSWER} for ${place}` : `it could not be shown for ${place}`;
-  return subject === "errors"
-    ? `the invariants do not exclude an error in ${place}`
-    : `it is not inductive for ${place}`;
+  if (isUnanswered) return { reason: `${NO_ANSWER} for ${place}`, cause: "no answer" };
+  if (counterexample === undefined) return { reason: `it could not be shown for ${place}` };
+  if (subject === "errors") return { reason: `the invariants do not exclude an error in ${place}` };
+  return { reason: `it is not inductive for ${place}` };
 }
 
-function describeWait(roots: readonly string[], mayHaveErrors: boolean): string {
-  if (roots.length > 0) return `it waits for ${joinCode(roots)}`;
-  return mayHaveErrors ? "the absence of errors is not proved" : "the proof is not finished";
+function describeWait(roots: readonly string[], mayHaveErrors: boolean): Why {
+  if (roots.length > 0) return { reason: `it waits for ${joinCode(roots)}` };
+  return mayHaveErrors ? { reason: "the absence of errors is not proved" } : UNFINISHED;
 }

@@ -125,6 +125,8 @@ describe("the report on a line without an answer", () => {
       `? decreases: left > ${HARD} the solver gave no answer for the step \`Tick\``,
     );
     expect(reportOn(cutShort(result, MEMORY))).toContain(`? decreases: left > ${HARD} memory ran out`);
+    const open = result.claims[0]?.lines?.find(({ obstacle }) => obstacle);
+    expect(open).toMatchObject({ cause: "no answer" });
   });
 
   it("lets no line wait for another one", async () => {
