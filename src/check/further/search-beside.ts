@@ -8,6 +8,11 @@ import type { Session } from "../options/session.js";
 import type { Check, CheckOptions, InternalOptions } from "../options.js";
 import type { SearchSize } from "../running/pauses.js";
 
+/*
+ * Starts each further search of a check, such as a rung or a copy that tests a verdict. For example, it inherits
+ * `engine` and `signal` from the check, but not `onProfile`, and gets the time that is left.
+ */
+
 /** The check to which a further search belongs. */
 export interface Beside {
   readonly options: InternalOptions;

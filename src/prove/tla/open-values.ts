@@ -87,8 +87,8 @@ function withFixedCandidate({ binder, body, span }: ExprNode<"choose">, choices:
 }
 
 /** Returns all ways to fix one more choice, if the error is the assertion of `withFixedCandidate`. */
-export function extendChoices(choices: Choices, { message }: Fault): readonly Choices[] {
-  const [, key, count] = /^the assertion is false: (<<"candidates", (\d+), .*>>)$/s.exec(message) ?? [];
-  if (key === undefined || choices.has(key)) return [];
+export function extendChoices(choices: Choices, { kind, message }: Fault): readonly Choices[] {
+  const [, key, count] = /(<<"candidates", (\d+), .*>>)$/s.exec(message) ?? [];
+  if (kind !== "assert" || key === undefined || choices.has(key)) return [];
   return Array.from({ length: Number(count) }, (_, at) => new Map([...choices, [key, at + 1]]));
 }

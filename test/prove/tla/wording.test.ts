@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { FOLD, refuse, refuseUnlisted, SIZE } from "../../../src/prove/encode/errors.js";
 import { Unencodable } from "../../../src/prove/encode/system.js";
+import { extendChoices } from "../../../src/prove/tla/open-values.js";
 import type { Translation } from "../../../src/prove/tla/translate/translation.js";
 import { restateRefusal } from "../../../src/prove/tla/wording.js";
 
@@ -26,4 +27,12 @@ it.each([
     if (!(error instanceof Unencodable)) throw error;
     expect(restateRefusal({ ...error.diagnostic, message: "other words" }, translation).message).toContain(expected);
   }
+});
+
+it.each([
+  ["assert", 2],
+  ["type", 0],
+] as const)("the candidates of a CHOOSE are read from a fault of the kind `%s`, whatever its words", (kind, count) => {
+  const fault = { kind, message: 'other words: <<"candidates", 2, {1, 2}>>', span: { start: 0, end: 0 }, parts: [] };
+  expect(extendChoices(new Map(), fault)).toHaveLength(count);
 });
