@@ -7,7 +7,8 @@ import type { PausedSearch } from "../check/running/pauses.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
 import { languageOf } from "../languages.js";
-import { type Find, withFinder, withNewFailures } from "./finds.js";
+import { type Find, withFinder, withNewFailures, withoutPassed } from "./finds.js";
+import type { HuntAccount } from "./hunt-account.js";
 import { yieldingToWalks } from "./runs/yielding.js";
 import type { Facts, Row, Task, Turn } from "./task.js";
 import { Turns } from "./turns.js";
@@ -57,6 +58,7 @@ export class Agenda {
   constructor(
     readonly model: Outline,
     readonly given: InternalOptions,
+    readonly account?: HuntAccount,
   ) {
     const { onProvisional, onProfile } = given;
     this.clock = startClock(given);
@@ -186,7 +188,9 @@ export class Agenda {
   }
 
   /** See `Turn.found`. */
-  found(find: Find, finder: string): void {
+  found(given: Find, finder: string): void {
+    const find = this.model.passed ? withoutPassed(given, this.model.passed) : given;
+    if (find === undefined) return;
     this.#finds.push(withFinder(find, finder));
     this.#finds.sort((one, other) => shortestFailureIn(one) - shortestFailureIn(other));
     this.facts.hasFailure = true;

@@ -2,10 +2,11 @@ import { listAssumptions } from "../check/ask-doubts.js";
 import { withoutGrowth } from "../check/growth/growth.js";
 import type { Failures } from "../check/monitor/monitored.js";
 import { listStanding } from "../check/outcome/assumed.js";
-import type { Outline } from "../engine/outline.js";
+import type { Outline, Passed } from "../engine/outline.js";
 import { type HasRemarks, listRemarks, needsAllStates, withoutRemarks } from "../engine/remark.js";
 import { joinRemarks } from "../engine/remarks/join.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
+import { isPassed } from "../search/verdicts.js";
 
 /** The violations that a search for bugs has found, and the remarks on them. */
 export type Find = Failures & HasRemarks;
@@ -18,13 +19,26 @@ export function withFinder({ claims, faults, remarks }: Find, finder: string): F
   };
 }
 
-/** Adds the failures that only another search has found. */
+export function passedIn({ claims, faults }: Failures): Passed {
+  const failed = claims.filter(({ status }) => status === "fails");
+  return { errors: faults.map(({ fault }) => fault.span), claims: failed.map(({ name }) => name) };
+}
+
+/** Returns undefined if no failure is left. */
+export function withoutPassed<F extends Failures>(find: F, passed: Passed): F | undefined {
+  const claims = find.claims.filter(({ status, name }) => status === "fails" && !passed.claims.includes(name));
+  const faults = find.faults.filter(({ fault }) => !isPassed(fault, passed));
+  return claims.length + faults.length > 0 ? { ...find, claims, faults } : undefined;
+}
+
+/** Adds the failures that only another search has found. Only a hunt collects the errors of several searches. */
 export function withNewFailures(result: CheckResult, find: Find, model: Outline): CheckResult {
   const isNew = ({ kind, name }: ClaimResult): boolean =>
     result.claims.some((each) => each.name === name && each.status !== "not selected") &&
     !result.claims.some((each) => each.name === name && each.kind === kind && each.status === "fails");
   const claims = find.claims.filter((claim) => claim.status === "fails" && isNew(claim));
-  const { faults } = result.faults.length > 0 ? result : find;
+  const further = result.isHunt || result.faults.length === 0 ? withoutPassed(find, passedIn(result)) : undefined;
+  const faults = [...result.faults, ...(further?.faults ?? [])];
   if (claims.length === 0 && faults.length === result.faults.length) return result;
   const failed = withFailures(withoutRemarks(result, needsAllStates), { claims, faults }, model);
   return { ...failed, remarks: joinRemarks(failed.remarks, listRemarks("general", find)) };

@@ -33,7 +33,8 @@ export function seekHangs(agenda: Agenda): Task | undefined {
       if (!(await turn.until(() => !facts.isDeciding)) || !isWanted()) return;
       // A resumed check has other seeds.
       const seed = mix(options.seed ?? 0, round + (options.from?.head.search.counts.states ?? 0));
-      const search = new HangSearch(model, claims, {
+      // A step that ends in an error may be enabled, so these runs never drop it.
+      const search = new HangSearch({ ...model, passed: undefined }, claims, {
         seed,
         signal: options.signal,
         maxLength: options.maxDepth,

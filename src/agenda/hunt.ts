@@ -1,20 +1,26 @@
-import { type CallError, callError } from "../base/call-error.js";
+import { CallError, callError } from "../base/call-error.js";
+import { present } from "../base/present.js";
 import { headOf } from "../check/build-result.js";
 import { checkClaims } from "../check/check-claims.js";
+import { type Clock, startClock } from "../check/clock.js";
 import { hasEffects } from "../check/effects.js";
 import { searchBeside } from "../check/further/search-beside.js";
 import type { InternalOptions } from "../check/options.js";
 import { claimOf } from "../check/outcome/claim-outcome.js";
 import { selectClaims } from "../check/select-claims.js";
+import { MAX_STEPS } from "../check/simulation/shorten-walk.js";
 import { simulatedClaims } from "../check/simulation/simulate.js";
 import { undecidedResult } from "../check/undecided-result.js";
+import { mix } from "../engine/draws.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, Cut } from "../engine/result.js";
 import { pacer } from "../engine/time-slices.js";
 import { languageOf } from "../languages.js";
 import { Agenda } from "./agenda.js";
 import { searchByEvents } from "./events/task.js";
+import { passedIn, withoutPassed } from "./finds.js";
 import { seekHangs } from "./hang-task.js";
+import { HuntAccount } from "./hunt-account.js";
 import { climbLadder } from "./ladder/task.js";
 import { RarityTask } from "./rarity/task.js";
 import { RandomRuns } from "./runs/random-runs.js";
@@ -24,7 +30,8 @@ import { TURN } from "./work.js";
 /*
  * A *hunt* is a check without a first search. The searches for bugs take turns with fixed shares, until one has a find.
  * For example, `everystep check paxos.steps --hunt --time 5m` reports the first violation, or nothing after five
- * minutes. See docs/internals/agenda.md.
+ * minutes. To go on after a find, they start again on a model that has it as `passed`.
+ * See docs/internals/agenda.md.
  */
 
 /** The work of each other search for a turn of the search by rarity. */
@@ -37,40 +44,67 @@ const WORK_OF_HANGS = { beside: (3 * TURN) / 4, alone: 4 * TURN };
 const SMALL = { maxStates: 1_000_000, maxSteps: 2_000_000 };
 
 const HUNTING = "hunting for a bug";
+const INTERRUPTED = { kind: "interrupted" } as const;
 
-/** Seeks one violation. No claim holds in the result. */
-export async function hunt(model: Outline, given: InternalOptions): Promise<CheckResult> {
-  const { bounded, keeper, from, induct, maxStates, why, onProfile } = given;
-  refuseInHunt({ bounded, keeper, from, induct, maxStates, why, onProfile, continue: given.continue });
-  if (hasEffects(model)) throw effectsInHunt();
+/** The reason of a signal by which another worker ends the hunt. */
+export const FOUND_ELSEWHERE = "found elsewhere";
+
+/** Seeks one violation, or with `continue` each distinct one. No claim holds in the result. */
+export async function hunt(spec: Outline, given: InternalOptions): Promise<CheckResult> {
+  const { bounded, keeper, from, induct, maxStates, why, onProfile, seed = 0 } = given;
+  refuseInHunt({ bounded, keeper, from, induct, maxStates, why, onProfile });
+  const clock = startClock(given);
+  const language = languageOf(spec);
+  const deepest = Math.min(MAX_STEPS, given.maxDepth ?? Infinity);
+  const { model = spec, maxDepth = given.maxDepth } = language.evaluating?.withDepthBound(spec, deepest) ?? {};
+  if (hasEffects(model)) throw effectsInHunt(model);
+  const engine = language.engine(model, []);
+  const account = new HuntAccount(engine.system.transitions);
+  const head = { ...headOf(engine), ...(model.pluscal && { pluscal: model.pluscal }), seed: seed >>> 0 };
+  let result: CheckResult = { ...undecidedResult(model, given.claims, INTERRUPTED, 0), ...head, isHunt: true };
   const report = (activity: string): void =>
     given.onProgress?.({ states: 0, steps: 0, depth: 0, queue: 0, seconds: clock.elapsed(), activity });
-  const agenda = new Agenda(model, {
+  const options: InternalOptions = {
     ...given,
-    ...{ maySeekBugs: true, workers: 1, onKnown: undefined, onRung: undefined },
+    ...{ maxDepth, maySeekBugs: true, workers: 1, onKnown: undefined, onRung: undefined },
     onProgress: ({ activity = HUNTING, isShortening }) => report(isShortening ? activity : HUNTING),
-  });
-  const { clock, facts } = agenda;
+  };
+  const goesOn = (): boolean => {
+    report(HUNTING);
+    given.onKnown?.(account.addTo(result));
+    return cutOf(given, clock) === undefined;
+  };
+  for (let agenda = new Agenda(model, options, account); await seekFailure(agenda, goesOn); ) {
+    const { status, claims, faults, remarks } = agenda.conclude(result);
+    const news = withoutPassed({ ...result, claims, faults }, passedIn(result));
+    result = { ...result, status, claims, faults, remarks };
+    if (!given.continue || news === undefined || !goesOn()) break;
+    given.onGoingOn?.(news, spec);
+    const passed = passedIn(result);
+    const names = claims.flatMap(({ status, name }) => (status === "not selected" ? [] : name));
+    const rest = { claims: names.filter((name) => !passed.claims.includes(name)), seconds: clock.secondsLeft() };
+    const turn = passed.claims.length + passed.errors.length;
+    agenda = new Agenda({ ...model, passed }, { ...options, ...rest, seed: mix(seed, turn) }, account);
+  }
+  const isEndedByFind = result.status === "fails" && !given.continue;
+  const cut = isEndedByFind ? undefined : cutOf(given, clock);
+  const isExplained = !isEndedByFind && given.signal?.reason !== FOUND_ELSEWHERE && !given.isFurtherWorker;
+  return account.addTo({ ...result, cut, seconds: clock.elapsed() }, { isExplained });
+}
+
+/** Lets the searches take turns. Returns false if they end without a find. */
+async function seekFailure(agenda: Agenda, goesOn: () => boolean): Promise<boolean> {
   agenda.schedule(listTasks(agenda));
   const pace = pacer();
-  let [isExhausted, cut]: [boolean, Cut | undefined] = [false, undefined];
   try {
-    while (!facts.hasFailure && !isExhausted && cut === undefined) {
-      report(HUNTING);
+    while (!agenda.facts.hasFailure && agenda.ending === undefined && !agenda.isOver && goesOn()) {
       await agenda.takeRound();
-      isExhausted = agenda.ending !== undefined || agenda.isOver;
       await pace();
-      cut = cutOf(agenda);
     }
   } finally {
     await agenda.close();
   }
-  const head = { ...headOf(languageOf(model).engine(model, [])), ...(model.pluscal && { pluscal: model.pluscal }) };
-  const open = { ...undecidedResult(model, given.claims, { kind: "interrupted" }, clock.elapsed()), ...head };
-  const seed = (given.seed ?? 0) >>> 0;
-  if (!facts.hasFailure) return { ...open, isHunt: true, seed, cut };
-  const { status, claims, faults, remarks } = agenda.conclude(open);
-  return { ...open, isHunt: true, seed, cut: undefined, status, claims, faults, remarks };
+  return agenda.facts.hasFailure;
 }
 
 /** The searches within bounds hardly depend on a seed, so only the first worker has them. */
@@ -109,7 +143,7 @@ async function searchIfSmall(agenda: Agenda, { signal, facts, found }: Turn): Pr
   return result.cut === undefined || result.cut.kind === "max-depth" ? result : undefined;
 }
 
-function cutOf({ options: { signal, seconds = 0 }, clock }: Agenda): Cut | undefined {
+function cutOf({ signal, seconds = 0 }: InternalOptions, clock: Clock): Cut | undefined {
   if (signal?.aborted) return { kind: signal.reason === "memory" ? "memory" : "interrupted" };
   return clock.secondsLeft() === 0 ? { kind: "time", seconds } : undefined;
 }
@@ -118,11 +152,13 @@ function cutOf({ options: { signal, seconds = 0 }, clock }: Agenda): Cut | undef
 export function refuseInHunt(options: Readonly<Record<string, unknown>>): void {
   const name = Object.keys(options).find((each) => options[each] && options[each] !== Infinity);
   if (name === undefined) return;
-  const hint = "leave it out. A hunt makes no complete search, and ends at its first find or at its time limit";
+  const hint = "leave it out. A hunt makes no complete search, and ends at a find or at its time limit";
   throw callError("E0768", `a hunt does not support \`${name}\``, hint);
 }
 
-function effectsInHunt(): CallError {
-  const message = "a hunt does not support a spec that uses `TLCGet`, `TLCSet` or random values, or writes files";
-  return callError("E0768", message, "`everystep simulate` takes random runs through it");
+function effectsInHunt(model: Outline): CallError {
+  const { construct, span } = present(languageOf(model).evaluating?.findEffect(model));
+  const message = `a hunt does not support ${construct} here, because it depends on the order of a search`;
+  const { diagnostic } = callError("E0768", message, "`everystep simulate` takes random runs through such a spec");
+  return new CallError({ ...diagnostic, source: model.source, span });
 }

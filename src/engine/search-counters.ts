@@ -1,3 +1,5 @@
+import type { Count } from "./datum.js";
+
 /** Why a search has ended. */
 export type End = "exhausted" | "violation" | "max-states" | "max-depth" | "stopped" | "memory" | "disk" | "cluster";
 
@@ -48,6 +50,29 @@ export class ActionCounts {
   addAll(cells: Float64Array): void {
     for (let at = 0; at < cells.length; at += 2) this.add(at / 2, cells[at] as number, cells[at + 1] as number);
   }
+}
+
+/** What a hunt has done, beyond the steps and the depth in `CheckResult.counts`. */
+export interface HuntDetails {
+  /** The number of steps after which the search by rarity last met a new situation, if it has run. */
+  readonly lastNewSituation?: Count | undefined;
+  readonly actions: readonly HuntedAction[];
+}
+
+/** An action, a label of a process, or the losses of a channel. */
+export interface HuntedAction {
+  readonly name: string;
+  readonly steps: Count;
+  /** If it was never taken: the conditions that have stopped it in a sample of the states, the most frequent first. */
+  readonly stoppedBy?: readonly Obstacle[] | undefined;
+}
+
+/** A condition, as in `Wait`, and the number of branches that it has stopped. */
+export interface Obstacle {
+  readonly line: Count;
+  readonly file?: string | undefined;
+  readonly text: string;
+  readonly count: Count;
 }
 
 /** Counters of a search. Wherever a search ends, they do not depend on the engine. */

@@ -63,6 +63,8 @@ export interface BlockedBranch {
   /** True if it ends at an empty set, whose elements would lead to instances of this action. */
   readonly leadsTo?: (action: string) => boolean;
   readonly step: TraceStep;
+  /** An index into `TransitionSystem.transitions`. */
+  readonly transition: number;
   /** Identifies the condition, and the label of its step. */
   readonly point: string;
   /** True if constants and arguments alone block it. */

@@ -8,6 +8,7 @@ import { caveatCodeOf, listFindings, listLeadingCaveats, undecidedCaveatOf } fro
 import type { CheckResult, ClaimResult, FaultResult, NamedValue, Trace } from "../engine/result.js";
 import type { RunVerdict } from "../engine/runs/run.js";
 import { type AdviceOptions, adviseOnClaim } from "./advice/after-check.js";
+import { formatHuntedActions } from "./advice/hunt.js";
 import { adviseOnRun } from "./advice/to-run.js";
 import { advice } from "./advice.js";
 import { formatBlockedLines, formatDeadlockNotes } from "./blocked-steps.js";
@@ -124,6 +125,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
         notes: formatNoteLines(notes, options.source, style, full),
         findings: formatFindingLines(findings, result, options.source, style),
       }),
+      formatSection("Steps of the hunt", formatHuntedActions(result, style, full), style),
       formatSection("Claims", hasTable ? formatClaimLines({ ...result, claims }, options, style) : [], style),
       [
         [headline, ...(isExpected ? formatHoldingModel(chosen) : [])].join(" "),

@@ -1,3 +1,4 @@
+import type { Passed } from "../engine/outline.js";
 import type { Fault, TransitionSystem } from "../engine/transition-system.js";
 
 /** What was evaluated when an error occurred. Indices are those of `TransitionSystem`. */
@@ -26,6 +27,10 @@ export function locationOf({ span }: Fault): string {
   return `${span.start} ${span.end}`;
 }
 
+export function isPassed({ span }: Fault, passed: Passed | undefined): boolean {
+  return passed?.errors.some(({ start, end }) => start === span.start && end === span.end) === true;
+}
+
 /**
  * The verdicts so far: for each claim, the first state that decided it. `W` is how a search refers to a visited state.
  * A decided claim is not evaluated again. With `isDecidedByLevel`, it is evaluated until the end of the level. For each
@@ -50,6 +55,8 @@ export class Verdicts<S, W> {
   readonly #unevaluable = new Set<string>();
   /** True after a violated invariant, a deadlock or an error. */
   hasFailed = false;
+  /** These errors, and a deadlock among them, are not recorded. */
+  passed: Passed | undefined;
 
   /** @param isDecidedByLevel see `BreadthOptions` */
   constructor(system: TransitionSystem<S>, isDecidedByLevel = false) {
@@ -147,11 +154,13 @@ export class Verdicts<S, W> {
   }
 
   deadlocked(where: W): void {
+    if (this.passed?.claims.includes("deadlock")) return;
     this.deadlock ??= where;
     this.hasFailed = true;
   }
 
   fault(fault: Fault, during: During, where: W | undefined): void {
+    if (isPassed(fault, this.passed)) return;
     this.hasFailed = true;
     if ("index" in during && during.kind !== "constraint") this.#unevaluable.add(`${during.kind} ${during.index}`);
     if (during.kind === "end") this.#unevaluable.add("deadlock");

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { beforeEach, describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
-import type { CheckResult } from "../../src/engine/result.js";
+import type { Untraced } from "../../src/check/outcome/untraced.js";
 import { cloneableInputOf, compileAnyFile, compileFile } from "../../src/node/compile-file.js";
 import { readSpec } from "../../src/node/files.js";
 import type { HuntJob } from "../../src/node/hunt/in-threads.js";
@@ -87,21 +87,37 @@ describe("check --hunt", () => {
     expect(status).toBe(1);
   });
 
-  it("ends by itself on a small spec, without a verdict or a count, also in a saved run", () => {
+  it("ends by itself on a small spec, without a verdict, also in a saved run", () => {
     const { status, stdout } = hunt("small.steps --workers 2 --out small.run");
     const verdict = `Incomplete: the hunt found no violation, and has nothing left to try.
 That means nothing: a hunt skips states and loops.
 `;
-    expect(stdout.replace(/took .*,/, "took TIME,")).toBe(`S
+    expect(
+      stdout.replace(/took .*,/, "took TIME,").replace(/(?<=Up {2}|took |had |after )[\d,]+( steps?)?/g, "N"),
+    ).toBe(`S
+
+Steps of the hunt
+  Up  N
 
 Claims
   ? undecided: no deadlock, Never
 
 ${verdict}The hunt took TIME, with --seed 0.
+It took N, and its longest run had N. The last new situation came after N.
 Next: Check the model without \`--hunt\`. Only that gives a verdict.
 `);
     expect(status).toBe(3);
     expect(everystep(["trace", "small.run"], { cwd }).stdout).toContain(verdict);
+  });
+
+  it("goes on after an error with --continue, and reports what all workers find once", () => {
+    const folder = folderWith(clock("x < 12 /\\ (x' = x + 1 \\/ x' = x + 0 * <<1, 1>>[x + 1])"));
+    const { status, stdout, stderr } = hunt("A.tla --continue --workers 2 --format json", folder);
+    const result = JSON.parse(stdout);
+    expect([status, result.faults.length, violations("check", result)]).toEqual([1, 1, []]);
+    expect(result.claims).toMatchObject([{ status: "fails" }, { name: "Low", status: "fails" }]);
+    expect(result.hunt.actions).toEqual([{ name: "Next", steps: result.counts.steps }]);
+    expect(stderr.match(/The search goes on/g)).toHaveLength(3);
   });
 
   it("ends at its time limit", () => {
@@ -132,7 +148,7 @@ Next: Check the model without \`--hunt\`. Only that gives a verdict.
     expect(hunt("P.tla --pluscal algorithm", folder).status).toBe(1);
   });
 
-  it.each(["--bounded", "--checkpoint a", "--resume a", "--max-states 9", "--continue", "--run a", "--store a"])(
+  it.each(["--bounded", "--checkpoint a", "--resume a", "--max-states 9", "--run a", "--store a"])(
     "refuses %s",
     (option) => {
       const { status, stderr } = everystep(`check --hunt small.steps ${option}`.split(" "), { cwd });
@@ -143,7 +159,7 @@ Next: Check the model without \`--hunt\`. Only that gives a verdict.
 
   it("refuses a module whose steps depend on the search", () => {
     const { status, stderr } = hunt("A.tla", folderWith(clock(`x' = TLCGet("level")`)));
-    expect(stderr).toMatch(/E0768.*\n.*everystep simulate/);
+    expect(stderr).toMatch(/E0768.*`TLCGet`.*A\.tla:5:14.*everystep simulate/s);
     expect(status).toBe(2);
   });
 });
@@ -156,10 +172,10 @@ it.each([
   const input = cloneableInputOf(present((await compile()).model));
   const workerData: HuntJob = { input, checksDeadlock: true, options: { seed: 1 } };
   const worker = new Worker(join(root, "dist/node/hunt/thread.js"), { workerData, execArgv: [] });
-  const messages: CheckResult[] = [];
+  const messages: Untraced[] = [];
   worker.on("message", (message) => messages.push(message));
   await once(worker, "exit");
-  const [announced, find] = [messages[0], messages.at(-1)];
+  const [announced, find] = [messages.find((each) => !("status" in each)), messages.at(-1)];
   expect(announced?.claims).toMatchObject([{ name: find?.claims[1]?.name, status: "fails", trace: undefined }]);
   expect(find?.claims[1]?.trace?.states).toHaveLength(states);
 });
@@ -177,7 +193,7 @@ it.each([
     const worker = new Worker(join(root, "dist/node/hunt/thread.js"), { workerData, execArgv: [] });
     let finds = 0;
     // The worker first announces a find without its trace.
-    worker.on("message", (message) => "status" in message && finds++);
+    worker.on("message", (message) => message.status === "fails" && finds++);
     await once(worker, "exit");
     return finds;
   };

@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import type { InternalOptions } from "../../check/options.js";
 import { claimOf } from "../../check/outcome/claim-outcome.js";
 import { selectClaims } from "../../check/select-claims.js";
@@ -14,6 +15,7 @@ import { engineFactoryOf, languageOf } from "../../languages.js";
 import type { Ground } from "../../search/rarity/ground.js";
 import { Round } from "../../search/rarity/round.js";
 import type { Find } from "../finds.js";
+import type { HuntAccount } from "../hunt-account.js";
 import { keepFailures } from "../keep-failures.js";
 import { COSTS, WEIGHTS } from "../work.js";
 
@@ -33,14 +35,16 @@ export class RaritySearch {
   isOver = false;
   readonly #given: Outline;
   readonly #options: InternalOptions;
+  readonly #account: HuntAccount | undefined;
   readonly #seed: number;
   #claims: readonly string[] | undefined;
   #code: Code;
   #rounds = 0;
   #running: { readonly prepared: Prepared; readonly ground: Ground; round: Round } | undefined;
 
-  constructor(given: Outline, options: InternalOptions) {
+  constructor(given: Outline, options: InternalOptions, account?: HuntAccount) {
     this.#given = given;
+    this.#account = account;
     this.#options = options;
     // A resumed check has other seeds.
     this.#seed = mix(options.seed ?? 0, options.from?.head.search.counts.states ?? 0);
@@ -66,7 +70,12 @@ export class RaritySearch {
     const { prepared, ground, round } = running;
     const before = ground.work;
     let end: ReturnType<Round["advance"]> | "failed";
-    while (end === undefined && ground.work < before + SLICE) end = attempt(ground, () => round.advance(), "failed");
+    round.listener = this.#account;
+    const decode = () => ground.valuesOf(present(round.path.at(-1)));
+    while (end === undefined && ground.work < before + SLICE) {
+      end = attempt(ground, () => round.advance(), "failed");
+      if (end === undefined) this.#account?.offer(prepared.model, decode);
+    }
     if (end === "spent") running.round = this.#nextRound(ground);
     const weight = WEIGHTS.rarity[this.#code];
     const find = end === "found" ? await this.#describe(prepared, ground, round, secondsLeft) : undefined;

@@ -54,7 +54,7 @@ export class RarityTask implements Task {
   async #search(most: number, isWanted: () => boolean): Promise<number> {
     const agenda = this.#agenda;
     const { model, options } = agenda;
-    this.#searches ??= listModels(model, options.claims).map((each) => new RaritySearch(each, options));
+    this.#searches ??= listModels(model, options.claims).map((each) => new RaritySearch(each, options, agenda.account));
     const pace = pacer();
     let done = 0;
     while (done < most && isWanted()) {

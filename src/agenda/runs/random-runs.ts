@@ -113,7 +113,7 @@ export class RandomRuns implements Task {
 
   /** Returns its work. */
   async #takeBatch(turn: Turn, series: Series): Promise<number> {
-    const { model, options, clock } = this.#agenda;
+    const { model, options, clock, account } = this.#agenda;
     const { isCalm, walkers } = series;
     const weight = isCalm ? WEIGHTS.calmRun : WEIGHTS.run[languageOf(model).name];
     const isFirst = series.batches++ === 0 && !isCalm;
@@ -123,7 +123,7 @@ export class RandomRuns implements Task {
     const paused = { ...this.open(), walks: this.#walks };
     const inherited = optionsBeside({ options, clock, size: paused, isInPause: true }, { continue: undefined });
     const onDecided = onlyFailures(options.onDecided);
-    const own = { ...inherited, claims: this.#claims, batch, isCalm, walkers, onDecided };
+    const own = { ...inherited, claims: this.#claims, batch, isCalm, walkers, onDecided, account };
     const { result, survey } = await walkAll(model, paused, own, clock.secondsLeft() ?? Infinity).catch(
       (error): Walked => {
         if (!isExhaustion(error)) throw error;

@@ -26,6 +26,7 @@ import { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
 import { Simulation, type SimulationSettings } from "../../search/walk/simulation.js";
 import { walkCode } from "../../search/walk/walk-code.js";
 import { withFailures } from "../finds.js";
+import type { HuntAccount } from "../hunt-account.js";
 import { keepFailures } from "../keep-failures.js";
 
 /* Takes the random walks of a check. The interpreter replays one that fails. See docs/internals/walks.md. */
@@ -90,6 +91,7 @@ export interface Batch {
 
 interface WalkOptions extends InternalOptions {
   readonly batch?: Batch;
+  readonly account?: HuntAccount | undefined;
   /** True for calm runs. They need `walkers` of their own, and make no survey. */
   readonly isCalm?: boolean;
   /** By the model that is walked. */
@@ -134,7 +136,7 @@ export function prepareWalkers(given: Outline, options: WalkOptions) {
   // Compiled code only proposes a walk, so it serves both engines. They then have the same result.
   const compiled = walkerIfSupported(() => {
     code = languageOf(model).compile(model, claims, {});
-    return walkCode(code, true, true, MAX_ITERATIONS, options.isCalm);
+    return walkCode({ ...code, passed: model.passed }, true, true, MAX_ITERATIONS, options.isCalm);
   });
   // Only a large search is followed by walks.
   const plannedSteps = options.known && !options.isSurvey ? Infinity : undefined;
@@ -169,8 +171,9 @@ export async function walk(given: Outline, result: CheckResult, options: WalkOpt
   let end = 0;
   for (const round of options.isCalm ? CALM_ROUNDS : ROUNDS) {
     end += round.share * limit;
-    const settings = settingsOf(round, result, options);
-    const simulation = new Simulation(new InterpretedWalker(engine.system), fast, settings);
+    const transitions = options.account && engine.system.transitions.length;
+    const settings = { ...settingsOf(round, result, options), transitions };
+    const simulation = new Simulation(InterpretedWalker.of(engine), fast, settings);
     // Each step may cost a multiple of the one before.
     const maxDraws = isGuarded || result.language === "tla" ? 1 : Infinity;
     const step = metered(batch ? Infinity : unitsOf(settings), (draws) =>
@@ -181,6 +184,7 @@ export async function walk(given: Outline, result: CheckResult, options: WalkOpt
       inTimeSlices({ advance }, report(batch ? {} : { activity: "taking random runs" })),
     ).finally(() => simulation.endThreads());
     if (batch) batch.done += simulation.work;
+    options.account?.addRuns(simulation);
     walks.runs += simulation.runs;
     walks.steps += simulation.steps;
     // A replay has other caches, and so it must not end by its work.
@@ -256,7 +260,8 @@ function settingsOf(
     isMixed: true,
     calmShare: options.isCalm ? 1 : 0,
     prefersChange: !isTla,
-    length: Math.min(length * baseLength, maxDepth - 1),
+    // A walk expands its last state. In a hunt, `maxDepth` can stand for a constraint, which forbids that.
+    length: Math.min(length * baseLength, maxDepth - (options.account ? 2 : 1)),
     runs: Infinity,
     // The search has left that time to the walks.
     maxWork: result.cut?.kind === "time" && !isSurvey ? Infinity : work,

@@ -136,7 +136,7 @@ class Failures<S> {
 
 function* replay<S>(engine: Engine<S>, { start, draws, ending, rewind }: WalkSummary, settings: WalkSettings) {
   rewind?.();
-  const walker = new InterpretedWalker(engine.system, COUNTEREXAMPLE_STEPS + 1);
+  const walker = InterpretedWalker.of(engine, COUNTEREXAMPLE_STEPS + 1);
   const walk = new Walk(walker, settings, start);
   for (let left = ending === undefined ? draws : draws + 1; left > 0; left--) {
     walk.advance(1);

@@ -169,7 +169,7 @@ class Trials<S> {
     if (kept >= this.moves.length) return;
     yield* this.#enabled.pause();
     this.#enabled.work += this.moves.length / MOVES_PER_BRANCH;
-    const walker = new InterpretedWalker(this.#engine.system);
+    const walker = InterpretedWalker.of(this.#engine);
     const replay = new CausalReplay(this.#enabled, this.moves, kept, this.#isStrict);
     const taken = this.moves.slice(0, kept);
     let isOpen = walker.enter({ state: this.#stateAfter(kept), branch: 0, draw: PLAIN_DRAW });
@@ -194,7 +194,7 @@ class Trials<S> {
 
   /** Makes all moves from the initial state, and finds their numbers among the branches, which a trial leaves at 0. */
   *replay(): TimeSliced<InterpretedWalker<S>> {
-    const walker = new InterpretedWalker(this.#engine.system, MAX_STEPS);
+    const walker = InterpretedWalker.of(this.#engine, MAX_STEPS);
     let isOpen = walker.enter(present(this.#found.path[0]));
     for (const move of this.moves) {
       this.#checkSteps(walker, move.draw);

@@ -165,9 +165,7 @@ class Checks {
     const { command } = this;
     const own = { constants: { ...command.constants, ...values }, each: undefined, seed, onPrint };
     const onNotice = (text: string): void => void (this.#isNew(text) && host.onNotice(text));
-    // A hunt in one combination ends at its find.
-    const settings = { ...command, ...own, continue: command.continue && !command.hunt };
-    return FileCheck.open(this.file, settings, { ...host, onNotice });
+    return FileCheck.open(this.file, { ...command, ...own }, { ...host, onNotice });
   }
 
   /** Most warnings and notices are the same for all combinations. */

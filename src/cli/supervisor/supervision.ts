@@ -91,7 +91,7 @@ function resultOfTerminated(model: Outline, options: InternalOptions, ended: Ter
   const cut =
     ended.cut === "time" ? { kind: ended.cut, seconds: options.seconds ?? 0 } : { kind: ended.cut, limit: ended.limit };
   const lost = undecidedResult(model, options.claims, cut, ended.seconds, ended.progress);
-  if (options.hunt) return { ...lost, isHunt: true, seed: options.seed };
+  if (options.hunt) return { ...(ended.known ?? lost), cut, seconds: lost.seconds, isHunt: true, seed: options.seed };
   if (ended.known === undefined) return lost;
   const { initial, outside } = ended.known.counts;
   const { unexplored, seconds } = lost;

@@ -14,6 +14,10 @@ export interface Evaluating<M extends Outline, S> {
   lowering(model: M, claims: readonly number[], options: CompileModelOptions & LoweringLimits): Lowering<S>;
   /** Returns a model that has `Outline.timeBound` in place of the constraints on the time, if it has any. */
   withTimeBound(model: M): M | undefined;
+  /** Returns a copy like `apart` without the constraints on the level, if it has any, and their depth, up to `most`. */
+  withDepthBound(model: M, most: number): { readonly model: M; readonly maxDepth: number } | undefined;
+  /** Returns a call in the steps or claims whose result can depend on the order of a search. */
+  findEffect(model: M): { readonly construct: string; readonly span: Span } | undefined;
   /** False if a second search of the model would repeat an effect. */
   maySearchAgain(model: M): boolean;
   /** Returns a copy with an evaluator of its own, which prints nothing, and has no `VIEW` and no postcondition. */

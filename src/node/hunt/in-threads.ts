@@ -1,8 +1,10 @@
 import { Worker } from "node:worker_threads";
-import { withNewFailures } from "../../agenda/finds.js";
-import { hunt } from "../../agenda/hunt.js";
+import { passedIn, withNewFailures, withoutPassed } from "../../agenda/finds.js";
+import { FOUND_ELSEWHERE, hunt } from "../../agenda/hunt.js";
+import { withCountsOf } from "../../agenda/hunt-account.js";
 import { MAX_STACK_ROOM } from "../../base/limits.js";
 import { switchVariables } from "../../base/shortcuts.js";
+import type { Failures } from "../../check/monitor/monitored.js";
 import type { InternalOptions } from "../../check/options.js";
 import { shortestFailureIn } from "../../check/outcome/trace.js";
 import type { Untraced } from "../../check/outcome/untraced.js";
@@ -12,36 +14,45 @@ import type { CheckResult } from "../../engine/result.js";
 import { cloneableInputOf } from "../compile-file.js";
 import { isOutOfMemory } from "../errors.js";
 
-/* Each worker hunts alone, with a seed of its own. The first find ends them all. */
+/* Each worker hunts alone, with a seed of its own. Without `continue`, the first find ends them all. */
 
 export interface HuntJob {
   readonly input: ReturnType<typeof cloneableInputOf>;
   readonly checksDeadlock: boolean;
-  readonly options: Pick<InternalOptions, "claims" | "engine" | "maxDepth" | "memory" | "seed">;
+  readonly options: Pick<InternalOptions, "claims" | "continue" | "engine" | "maxDepth" | "memory" | "seed">;
 }
 
 /** @param script that of thread.ts. The thread of a search has no compiler. */
 export async function huntInThreads(model: Outline, options: InternalOptions, script: URL): Promise<CheckResult> {
   const { claims, engine, maxDepth, memory, seed = 0, signal, workers = 1 } = options;
   const ending = new AbortController();
-  const finds: CheckResult[] = [];
-  let untraced: Untraced | undefined;
+  /** The latest result of each further worker. */
+  const known = new Map<number, CheckResult>();
+  let shown: Failures = { claims: [], faults: [] };
+  const onGoingOn = (found: CheckResult): void => {
+    const news = withoutPassed(found, passedIn(shown));
+    if (news === undefined) return;
+    shown = { claims: [...shown.claims, ...news.claims], faults: [...shown.faults, ...news.faults] };
+    options.onGoingOn?.(news, model);
+  };
+  const untraced: Untraced[] = [];
   let failure: unknown;
   const threads = Array.from({ length: workers - 1 }, (_, index) => {
     const workerData: HuntJob = {
       input: cloneableInputOf(model),
       checksDeadlock: !model.isDeadlockAllowed,
-      options: { claims, engine, maxDepth, memory, seed: mix(seed, index) >>> 0 },
+      options: { claims, continue: options.continue, engine, maxDepth, memory, seed: mix(seed, index) >>> 0 },
     };
     const resourceLimits = { stackSizeMb: (2 * MAX_STACK_ROOM) / 2 ** 20 };
     const settings = { workerData, env: switchVariables(), execArgv: [], resourceLimits };
     return new Worker(script, settings)
       .on("message", (find: CheckResult | Untraced) => {
         if ("status" in find) {
-          finds.push(find);
-          ending.abort();
+          known.set(index, find);
+          if (options.continue) onGoingOn(find);
+          else if (find.status === "fails") ending.abort(FOUND_ELSEWHERE);
         } else {
-          untraced = find;
+          untraced.push(find);
           options.onDecided?.(find);
         }
       })
@@ -54,14 +65,18 @@ export async function huntInThreads(model: Outline, options: InternalOptions, sc
   try {
     const own = await hunt(model, {
       ...options,
+      onGoingOn,
       signal: AbortSignal.any([ending.signal, ...(signal ? [signal] : [])]),
     });
-    if (own.status === "fails") finds.push(own);
-    const [shortest] = finds.sort((one, other) => shortestFailureIn(one) - shortestFailureIn(other));
+    const all = [own, ...known.values()];
+    const finds = all.filter(({ status }) => status === "fails");
+    const [shortest, ...others] = finds.sort((one, other) => shortestFailureIn(one) - shortestFailureIn(other));
     if (shortest === undefined && failure !== undefined) throw failure;
-    if (shortest === undefined && untraced) return withNewFailures(own, { ...untraced, remarks: [] }, model);
-    const { status, claims, faults, remarks, cut } = shortest ?? own;
-    return { ...own, status, claims, faults, remarks, cut };
+    const { status, claims, faults, remarks } = shortest ?? own;
+    const cut = shortest && !options.continue ? undefined : own.cut;
+    const result = { ...all.reduce(withCountsOf), status, claims, faults, remarks, cut };
+    const further = shortest && !options.continue ? [] : [...others, ...untraced];
+    return further.reduce<CheckResult>((each, find) => withNewFailures(each, { remarks: [], ...find }, model), result);
   } finally {
     for (const thread of threads) void thread.terminate();
   }

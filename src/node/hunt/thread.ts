@@ -4,10 +4,11 @@ import { present } from "../../base/present.js";
 import { storedReader } from "../../base/sources/read-log.js";
 import type { Untraced } from "../../check/outcome/untraced.js";
 import type { Outline } from "../../engine/outline.js";
+import type { CheckResult } from "../../engine/result.js";
 import { compile } from "../../steps/compile.js";
 import type { HuntJob } from "./in-threads.js";
 
-/* The script of each worker of a hunt but the first. It sends its failures before and after their traces. */
+/* The script of each further worker of a hunt. It sends its failures before their traces, and all that it knows. */
 
 async function compileJob({ input, checksDeadlock }: HuntJob): Promise<Outline | undefined> {
   if (!("config" in input))
@@ -19,5 +20,5 @@ async function compileJob({ input, checksDeadlock }: HuntJob): Promise<Outline |
 const job: HuntJob = workerData;
 const options = { ...job.options, hunt: true, isFurtherWorker: true, resident: process.memoryUsage.rss };
 const onDecided = (found?: Untraced): void => found && parentPort?.postMessage(found);
-const result = await hunt(present(await compileJob(job)), { ...options, onDecided });
-if (result.status === "fails") parentPort?.postMessage(result);
+const onKnown = (known: CheckResult): void => parentPort?.postMessage(known);
+onKnown(await hunt(present(await compileJob(job)), { ...options, onDecided, onKnown }));

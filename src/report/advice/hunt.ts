@@ -1,9 +1,16 @@
 import { isRequested } from "../../engine/cut.js";
 import type { CheckResult } from "../../engine/result.js";
-import { formatCutReason, formatDuration } from "../phrases.js";
+import type { Obstacle } from "../../engine/search-counters.js";
+import { formatOneLine } from "../explain-violation.js";
+import { formatCutReason, formatDuration, groupDigits, pluralize } from "../phrases.js";
+import { formatTable, sanitize } from "../printable-text.js";
+import { formatLine } from "../source-excerpt.js";
 import type { Style } from "../style.js";
 
-/** Returns the verdict of a hunt without a find. It has no count, which would suggest that something is covered. */
+/** Of the further conditions that have stopped an action, the report shows this many. */
+const RAREST = 2;
+
+/** Returns the verdict of a hunt without a find. It has no share, since nothing is covered. */
 export function formatEmptyHuntLines(result: CheckResult, style: Style): string[] {
   const { cut, seconds } = result;
   const interrupted = `interrupted after ${formatDuration(seconds)}`;
@@ -11,13 +18,37 @@ export function formatEmptyHuntLines(result: CheckResult, style: Style): string[
   return [
     `${style.caution(style.strong("Incomplete"))}: the hunt found no violation, and ${end}.`,
     "That means nothing: a hunt skips states and loops.",
-    formatHuntLine(result),
+    ...formatHuntLines(result),
   ];
 }
 
-/** A saved run may have no seed. */
-export function formatHuntLine({ seconds, seed }: CheckResult): string {
-  return `The hunt took ${formatDuration(seconds)}${seed === undefined ? "" : `, with --seed ${seed}`}.`;
+/** A saved run may have no seed, and no counts. */
+export function formatHuntLines({ seconds, seed, counts: { steps, depth }, hunt }: CheckResult): string[] {
+  const time = `The hunt took ${formatDuration(seconds)}${seed === undefined ? "" : `, with --seed ${seed}`}.`;
+  if (hunt === undefined || steps === 0) return [time];
+  const work = `It took ${pluralize(steps, "step")}, and its longest run had ${groupDigits(depth - 1)}.`;
+  const { lastNewSituation: last } = hunt;
+  return [time, last === undefined ? work : `${work} The last new situation came after ${pluralize(last, "step")}.`];
+}
+
+/** Lists how often a hunt has taken each action. After a find that has ended it, that says little. */
+export function formatHuntedActions({ hunt, status, cut }: CheckResult, style: Style, isFull = false): string[] {
+  const { actions = [] } = hunt ?? {};
+  if (status === "fails" && !cut && !isFull && !actions.some(({ stoppedBy }) => stoppedBy)) return [];
+  const untaken = actions.filter(({ steps }) => steps === 0);
+  return [
+    ...formatTable(actions.map(({ name, steps }) => [sanitize(name), groupDigits(steps)])),
+    ...untaken.flatMap(({ name, stoppedBy: [first, ...others] = [] }) => [
+      `  ${style.caution(`${sanitize(name)} was never taken.`)} A deeper run may take it.`,
+      ...(first ? [`    Most often, it stopped at ${formatObstacle(first)}`] : []),
+      // The rarest conditions are those that a step meets after the others.
+      ...others.slice(isFull ? 0 : -RAREST).map((other) => `    It also stopped at ${formatObstacle(other)}`),
+    ]),
+  ];
+}
+
+function formatObstacle(obstacle: Obstacle): string {
+  return `${formatLine(obstacle)}: ${formatOneLine(obstacle.text)}`;
 }
 
 export function adviseAfterHunt({ status, cut }: CheckResult): string[] {

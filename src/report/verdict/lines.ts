@@ -2,7 +2,7 @@ import { isStateInvariant } from "../../engine/outline.js";
 import type { SymmetryUsed } from "../../engine/reduction.js";
 import { listLeadingCaveats } from "../../engine/remarks/caveat.js";
 import type { CheckResult } from "../../engine/result.js";
-import { formatEmptyHuntLines, formatHuntLine } from "../advice/hunt.js";
+import { formatEmptyHuntLines, formatHuntLines } from "../advice/hunt.js";
 import { advice } from "../advice.js";
 import { formatBlockedLines } from "../blocked-steps.js";
 import { isAllowedDeadlock, isNotInductive, isOnlyFailure } from "../claims.js";
@@ -39,7 +39,7 @@ export function formatVerdictLines(result: CheckResult, style: Style, options: V
   const { isFull = false } = options;
   if (result.run !== undefined) return formatRunVerdictLines(result.run, result, style);
   if (result.isHunt && result.status !== "fails") return formatEmptyHuntLines(result, style);
-  if (result.isHunt) return [formatHeadline(result, style, options), formatHuntLine(result)];
+  if (result.isHunt) return [formatHeadline(result, style, options), ...formatHuntLines(result)];
   if (hasOnlyAssumptions(result)) return [formatHeadline(result, style, options), ...listAssumptionLines(result)];
   const isBrief = !isFull && result.cut !== undefined;
   const fit = (line: string) => (isFull || line.length <= BRIEF_WIDTH ? line : wrapBriefly(line));

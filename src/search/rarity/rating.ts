@@ -39,6 +39,8 @@ const PROJECTIONS = 64 * 64;
 /** The top bits of a hash that index `#counts` and `#population`. */
 const [FEATURE_SHIFT, VALUE_SHIFT] = [11, 16];
 
+export const FEATURES = 2 ** (32 - FEATURE_SHIFT);
+
 const MAX_COUNT = 0xffff;
 const LOG = Int16Array.from({ length: MAX_COUNT + 1 }, (_, count) => Math.round(BIT * Math.log2(count + 1)));
 
@@ -54,7 +56,7 @@ export class Rating {
   #described = 0;
   #expanded = 0;
   /** How many expanded states have each feature, and each value of a column. */
-  readonly #counts = new Uint8Array(2 ** (32 - FEATURE_SHIFT));
+  readonly #counts = new Uint8Array(FEATURES);
   readonly #population = new Uint16Array(2 ** (32 - VALUE_SHIFT));
   /** By projection. */
   readonly #distinct = new Int32Array(PROJECTIONS);
@@ -140,12 +142,13 @@ export class Rating {
   }
 
   /** Counts the state that was rated last as expanded. A state that is never expanded uses up no feature. */
-  count(records: Int32Array, at: number): void {
+  count(records: Int32Array, at: number, listener?: { onFeature(feature: number): void }): void {
     for (let each = 0; each < this.#featureCount; each++) {
       const [feature, projection] = [this.#features[each] as number, this.#projections[each] as number];
       const count = this.#counts[feature] as number;
       this.#counts[feature] = Math.min(0xff, count + 1);
       if (count > 0) continue;
+      listener?.onFeature(feature);
       (this.#distinct[projection] as number) += 1;
       this.#setBias(projection);
     }

@@ -41,7 +41,17 @@ const ROOT = -1;
 /** `found`: see `Round.run`. `spent`: the next round is due. `empty`: no round would find another state. */
 export type RoundEnd = "found" | "spent" | "empty";
 
+export interface RoundListener {
+  /** Called for each successor, also a known one. */
+  onStep(transition: number): void;
+  /** Called for each new state, with the number of states of its run. */
+  onState(depth: number): void;
+  /** Called when the round first expands a state with this feature: see rating.ts. */
+  onFeature(feature: number): void;
+}
+
 export class Round {
+  listener: RoundListener | undefined;
   /** After a find: the states up to the violation. */
   run: readonly Stop[] = [];
   /** True if it has expanded only some branches of a state. */
@@ -100,6 +110,7 @@ export class Round {
     for (let at = 0; at < count; at++) {
       const branch = start + ((at + offset) % count);
       walker.copyTo(branch, successor);
+      if (state !== ROOT) this.listener?.onStep(walker.originOf(branch).transition);
       const isNew = this.#isNew(successor);
       const isInside = (isNew || ground.hasStepClaims) && walker.check(branch);
       if (walker.violations.length > 0) return this.#find(state, successor);
@@ -123,6 +134,7 @@ export class Round {
   #find(last: number, successor?: Uint32Array): RoundEnd {
     const end = successor ? [{ words: successor.slice(), draw: this.#drawOf(this.#count) }] : [];
     this.run = [...this.#runTo(last), ...end];
+    this.listener?.onState(this.run.length - 1);
     return "found";
   }
 
@@ -166,6 +178,7 @@ export class Round {
     if (this.#tables === undefined) this.#readParent(this.#successor);
     const { columns, rating } = present(this.#tables);
     const depth = 1 + (parent === ROOT ? 0 : (this.#rows[parent * this.#rowWidth + ROW.depth] as number));
+    this.listener?.onState(depth);
     if (depth >= this.#maxDepth) return;
     const state = this.#count++;
     while (this.#count * this.#rowWidth > this.#rows.length) this.#rows = doubled(this.#rows);
@@ -211,7 +224,7 @@ export class Round {
         this.#enqueue(state, key);
         continue;
       }
-      rating.count(this.#rows, this.#recordOf(state));
+      rating.count(this.#rows, this.#recordOf(state), this.listener);
       const start = state * this.#rowWidth + ROW.state;
       this.#words.set(this.#rows.subarray(start, start + this.#ground.width));
       this.#next = state;

@@ -1,6 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
-import { claimKinds, FALSE, STEP_INVARIANT, TRUE } from "../../engine/abi/abi.js";
+import { claimKinds, FALSE, FAULT, STEP_INVARIANT, TRUE } from "../../engine/abi/abi.js";
 import { type FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
 import { NODE_HEADER, WORD_COUNT } from "../../engine/abi/heap-layout.js";
 import type { HostEvaluator, InternedForm } from "../../engine/abi/hosted.js";
@@ -35,6 +35,8 @@ export class CompiledWalker implements Walker {
   readonly #memory: Memory;
   #loaded: Loaded;
   #hasState = false;
+  /** True if a branch of the last expansion has ended in an error. Such a state is no deadlock. */
+  #hasError = false;
   readonly #origin: BranchOrigin = { transition: 0, actor: 0, alternative: 0, transfer: 0 };
   /** The first branch whose successor is stored, and the first one after those. */
   #firstStored = 0;
@@ -202,9 +204,10 @@ export class CompiledWalker implements Walker {
   }
 
   checkDeadlock(): Ending {
+    if (this.#hasError) return "done";
     const mayTerminate = () => this.#loaded.instance.call("mayTerminate", this.code.plan.current);
     const truth = this.draws.untilCertain(mayTerminate, TRUE);
-    if (truth === TRUE) return "done";
+    if (truth === TRUE || this.code.passed.includes(truth)) return "done";
     this.violations.push(`end ${truth}`);
     return truth === FALSE ? "deadlock" : "violation";
   }
@@ -279,6 +282,7 @@ export class CompiledWalker implements Walker {
     const { branches, current } = this.code.plan;
     const { instance, expand } = this.#loaded;
     if (this.#violationsByBranch.size > 0) this.#violationsByBranch.clear();
+    this.#hasError = false;
     if (!this.#hasState && this.#initial !== undefined) return this.#readInitial(this.#initial, first);
     instance.views.put(branches, 0);
     this.#storeFrom(first);
@@ -344,6 +348,8 @@ export class CompiledWalker implements Walker {
   #load(): Loaded {
     const fault = (_: number, location: number): number => {
       if (this.draws.filter?.(instance.views.get(this.code.plan.origin + originCells.transfer) | 0) === false) return 0;
+      this.#hasError = true;
+      if (this.code.passed.includes(FAULT + location)) return 0;
       if (!this.violations.includes(`error ${location}`)) this.violations.push(`error ${location}`);
       return 0;
     };
@@ -352,6 +358,7 @@ export class CompiledWalker implements Walker {
         markReached(this.reached, index, truth === TRUE);
         return;
       }
+      if (truth >= FAULT && this.code.passed.includes(truth)) return;
       const violation = `claim ${kind} ${index} ${truth}`;
       const branch = instance.views.get(this.code.plan.branches);
       if (kind !== STEP_INVARIANT) this.violations.push(violation);

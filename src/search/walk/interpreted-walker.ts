@@ -1,6 +1,7 @@
 import { present } from "../../base/present.js";
 import type { BranchOrigin } from "../../engine/branch-origin.js";
 import { type Draw, Draws, PLAIN_DRAW, withDraw } from "../../engine/draws.js";
+import type { Engine } from "../../engine/engine.js";
 import type { Fault, TransitionSystem } from "../../engine/transition-system.js";
 import type { PathState } from "../path.js";
 import { locationOf, Verdicts } from "../verdicts.js";
@@ -28,12 +29,21 @@ export class InterpretedWalker<S> implements Walker {
   readonly #keptStates: number;
   #path: WalkState<S>[] = [];
   #successors: readonly Successor<S>[] = [];
+  /** True if a branch of the last expansion has ended in an error. Such a state is no deadlock. */
+  #hasError = false;
 
   constructor(system: TransitionSystem<S>, keptStates = 1, evaluatesReachables = false) {
     this.reached = evaluatesReachables && system.reachables > 0 ? new Uint8Array(system.reachables) : undefined;
     this.#system = system;
     this.#keptStates = keptStates;
     this.verdicts = new Verdicts(system);
+  }
+
+  /** Returns a walker that obeys `Outline.passed`. */
+  static of<S>({ system, model }: Engine<S>, keptStates?: number): InterpretedWalker<S> {
+    const walker = new InterpretedWalker(system, keptStates);
+    walker.verdicts.passed = model.passed;
+    return walker;
   }
 
   /** The last `keptStates` states of the walk. */
@@ -69,7 +79,9 @@ export class InterpretedWalker<S> implements Walker {
   }
 
   restart(): void {
+    const { passed } = this.verdicts;
     this.verdicts = new Verdicts(this.#system);
+    this.verdicts.passed = passed;
     this.#path = [];
     this.reached?.fill(0);
   }
@@ -79,6 +91,7 @@ export class InterpretedWalker<S> implements Walker {
     const kept = last === undefined ? (keptInitial.get(this.#system) as Successor<S>[] | undefined) : undefined;
     const successors = kept ?? [];
     this.#successors = successors;
+    this.#hasError = false;
     if (kept !== undefined) return kept.length;
     let branch = 0;
     const add = (state: S, transition = -1): boolean => {
@@ -86,8 +99,10 @@ export class InterpretedWalker<S> implements Walker {
       return successors.push({ state, branch: branch++, transition, actor, alternative, transfer }) > 0;
     };
     const fault = (found: Fault, transition = 0): boolean => {
-      if (this.draws.filter?.(this.draws.origin.transfer) !== false)
+      if (this.draws.filter?.(this.draws.origin.transfer) !== false) {
         this.verdicts.fault(found, last ? { kind: "step", transition, branch } : { kind: "init" }, last && "last");
+        this.#hasError = true;
+      }
       branch += 1;
       return true;
     };
@@ -147,8 +162,9 @@ export class InterpretedWalker<S> implements Walker {
 
   checkDeadlock(): Ending {
     const last = this.#path.at(-1);
-    if (last === undefined) return "done";
-    if (withDraw(this.#system, this.draws, () => this.verdicts.checkDeadlock(last.state, "last"))) return "done";
+    if (last === undefined || this.#hasError) return "done";
+    const mayEnd = withDraw(this.#system, this.draws, () => this.verdicts.checkDeadlock(last.state, "last"));
+    if (mayEnd || !this.verdicts.hasFailed) return "done";
     return this.verdicts.deadlock === undefined ? "violation" : "deadlock";
   }
 }

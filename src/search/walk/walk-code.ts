@@ -1,7 +1,15 @@
-import type { CompiledModel, EmitTarget, EmittedFunctions, HostFunctions } from "../../engine/abi/abi.js";
+import {
+  type CompiledModel,
+  type EmitTarget,
+  type EmittedFunctions,
+  FALSE,
+  FAULT,
+  type HostFunctions,
+} from "../../engine/abi/abi.js";
 import { importEvaluate } from "../../engine/abi/hosted.js";
 import type { StoredLayout } from "../../engine/abi/stored-layout.js";
 import { ORIGIN_BYTES, originCells } from "../../engine/branch-origin.js";
+import type { Outline } from "../../engine/outline.js";
 import type { Callee, Code } from "../../wasm/function-builder.js";
 import { Module } from "../../wasm/module-builder.js";
 import { CELLS_END } from "../runtime/barrier.js";
@@ -38,6 +46,8 @@ export interface WalkCode extends Loadable, Pick<EmittedFunctions, "hasCrashes">
   readonly isCalm: boolean;
   /** False if `layout` does not show all nodes of a state. */
   readonly hasFlatForm: boolean;
+  /** `Outline.passed`, as the truths of engine/abi/abi.ts. `FALSE` stands for a deadlock. */
+  readonly passed: readonly number[];
   /** See `LoweredModel`. */
   readonly groups?: readonly number[] | undefined;
   /** The code to which the walks of hosted code have moved: see `TieredWalker`. */
@@ -58,7 +68,7 @@ export interface WalkCode extends Loadable, Pick<EmittedFunctions, "hasCrashes">
  * @throws Unsupported
  */
 export function walkCode(
-  model: CompiledModel,
+  model: CompiledModel & Pick<Outline, "passed">,
   isDrawing = true,
   isCounting = false,
   maxIterations = Infinity,
@@ -101,14 +111,17 @@ export function walkCode(
   writeEmit(emit.code, model.words, plan, drain);
   const host: HostFunctions = { emit, fault, verdict, evaluate, draws, isWanted, origin: plan.origin };
   const target: EmitTarget = { module, host, base: plan.transitions + ORIGIN_BYTES * STORED_BRANCHES };
-  const { initial, expand, checkState, mayTerminate, hasCrashes, end, heap, hosted }: EmittedFunctions =
+  const { initial, expand, checkState, mayTerminate, hasCrashes, end, heap, hosted, errorLocation }: EmittedFunctions =
     model.write(target);
   for (const [name, callee] of Object.entries({ initial, expand, checkState, mayTerminate, ...heap }))
     module.export(name, callee);
   const hasHeap = heap !== undefined;
   const { reachables } = model;
   const hasFlatForm = !hasHiddenNodes;
-  return { plan, layout, code: module.encode(), end, hasHeap, hosted, hasCrashes, isCalm, hasFlatForm, reachables };
+  const passed = model.passed?.errors.flatMap((span) => (errorLocation ? FAULT + errorLocation(span) : [])) ?? [];
+  if (model.passed?.claims.includes("deadlock")) passed.push(FALSE);
+  const code = module.encode();
+  return { plan, layout, code, end, hasHeap, hosted, hasCrashes, isCalm, hasFlatForm, reachables, passed };
 }
 
 function countIteration(code: Code, { iterations, maxIterations }: WalkPlan): void {

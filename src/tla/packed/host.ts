@@ -1,4 +1,5 @@
 import { cached } from "../../base/cached.js";
+import type { Span } from "../../base/source.js";
 import { FALSE, FAULT, TRUE } from "../../engine/abi/abi.js";
 import { heap as cells } from "../../engine/abi/heap-layout.js";
 import type { HostEvaluator, HostedInstance, InternedForm } from "../../engine/abi/hosted.js";
@@ -163,11 +164,15 @@ export class Host {
     if (layout.dropped !== undefined) words[out + layout.dropped] = identity.dropped;
   }
 
-  /** Is the same in every thread. Two spans with one start share a location only if their lengths differ by 509 n. */
-  #locationOf({ span: { start, end } }: Fault): number {
+  #locationOf({ span }: Fault): number {
     if (this.views.get(cells.full) !== 0) throw new RangeError("no memory for more values");
-    return (509 * start + ((end - start) % 509)) % 2 ** 30;
+    return errorLocation(span);
   }
+}
+
+/** Is the same in every thread. Two spans with one start share a location only if their lengths differ by 509 n. */
+export function errorLocation({ start, end }: Span): number {
+  return (509 * start + ((end - start) % 509)) % 2 ** 30;
 }
 
 const resolved = new WeakMap<SpecInput, Spec>();

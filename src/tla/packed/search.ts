@@ -17,7 +17,7 @@ import { fingerprintOf } from "../engine/fingerprint.js";
 import type { Predicate } from "../engine/machine.js";
 import { probedClaims, stateProbesOf } from "../engine/vacuity/probes.js";
 import { recording } from "./graph.js";
-import type { Host, Operation } from "./host.js";
+import { errorLocation, type Host, type Operation } from "./host.js";
 import { layoutOf, storageOf } from "./layout.js";
 import { isSampled, memoCheck } from "./memo-check.js";
 import { profiled } from "./profile.js";
@@ -96,6 +96,7 @@ function writeSearch(target: EmitTarget, packed: PackedSpec, parts: SearchedPart
     expand: stubs.define(1, "none"),
     checkState: stubs.define(2, "i32"),
     mayTerminate: stubs.define(1, "i32"),
+    errorLocation,
     evaluated: 0,
     witnessed: 0,
     ...addresses,

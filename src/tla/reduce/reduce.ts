@@ -2,12 +2,13 @@ import { present } from "../../base/present.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import { checkAssumptions } from "../engine/conditions.js";
 import { effectsInSearch, isPrint } from "../engine/findings.js";
-import { Machine } from "../engine/machine.js";
+import { Machine, type MachineOptions } from "../engine/machine.js";
 import type { TlaModel } from "../engine/model.js";
 import { isWriting } from "../evaluate/index.js";
 import { Heap } from "../values/index.js";
 import { controlFlowOf } from "./control-flow.js";
 import { type DeadLocal, findDeadLocals, observedVariables } from "./dead-locals.js";
+import { depthBoundOf } from "./depth-bounds.js";
 import { variablesIn } from "./patterns.js";
 import { specWithResets } from "./reset-locals.js";
 
@@ -32,14 +33,20 @@ export function resetDeadLocals(
 }
 
 /** See `Language.apart`. */
-export function copyApart(model: TlaModel): TlaModel {
-  const options = { ...model.machine.options, ignoresView: true };
+export function copyApart(model: TlaModel, changes?: MachineOptions): TlaModel {
+  const options = { ...model.machine.options, ...changes, ignoresView: true };
   const spec = specWithResets(model.spec.input, options);
   const machine = new Machine(spec, Heap.create(spec.order), options);
   for (const offset of model.machine.randomCalls.offsets) machine.randomCalls.onDraw(offset);
   // The assumptions give the registers their first values.
   if (mayObserveSearch(machine) && !isWriting(spec)) checkAssumptions(machine);
   return { ...model, spec, machine };
+}
+
+/** See `Evaluating.withDepthBound`. */
+export function withDepthBound(model: TlaModel, most: number) {
+  const maxDepth = depthBoundOf(model.spec, most);
+  return maxDepth === undefined ? undefined : { model: copyApart(model, { ignoresLevel: true }), maxDepth };
 }
 
 /** See `Language.maySearchAgain`. */

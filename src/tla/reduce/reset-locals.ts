@@ -14,17 +14,19 @@ import { specOf, withChanges } from "../modules/index.js";
 import { type BranchTree, type Conjunct, type Fork, variablesSetBy } from "./branch-tree.js";
 import { controlFlowOf, type LabelledAction, newEntryOf } from "./control-flow.js";
 import { type DeadLocal, type Edge, findDeadLocals } from "./dead-locals.js";
+import { splitDepthBounds } from "./depth-bounds.js";
 import { splitTimeBounds } from "./time-bounds.js";
 import { dropUnreadWrites } from "./unread-registers.js";
 
 /** Resolves a spec, and resets the named locals. The tree is new, so it is changed in place. */
 export function specWithResets(
   input: SpecInput,
-  { resets: names = [], hasNewResets, isUntimed, ignoresView }: MachineOptions,
+  { resets: names = [], hasNewResets, isUntimed, ignoresLevel, ignoresView }: MachineOptions,
 ): Spec {
   const loaded = ignoresView ? withChanges(specOf(input), { view: undefined, postconditions: [] }) : specOf(input);
   dropUnreadWrites(loaded);
-  const spec = isUntimed ? splitTimeBounds(loaded).spec : loaded;
+  const untimed = isUntimed ? splitTimeBounds(loaded).spec : loaded;
+  const spec = ignoresLevel ? splitDepthBounds(untimed).spec : untimed;
   if (names.length === 0) return spec;
   const flow = present(controlFlowOf(spec));
   const { edges, locals: dead } = findDeadLocals(flow, spec, !hasNewResets);

@@ -57,17 +57,18 @@ export function splitTimeBounds(spec: Spec): { readonly spec: Spec; readonly con
   const conjuncts: TimedConjunct[] = [];
   const split = (named: Named, constraint: number): Named => ({
     ...named,
-    expr: withoutTime(named.expr, (expr) => conjuncts.push({ expr, constraint })),
+    expr: withoutConjuncts(named.expr, ["duration", "stats"], (expr) => conjuncts.push({ expr, constraint })),
   });
   const constraints = spec.constraints.map(split);
   const actionConstraints = spec.actionConstraints.map((each, at) => split(each, constraints.length + at));
   return { spec: withChanges(spec, { constraints, actionConstraints }), conjuncts };
 }
 
-function withoutTime(expr: Expr, take: (conjunct: Expr) => void, depth = 0): Expr {
+/** Replaces by TRUE each conjunct that reads one of these keys of `TLCGet`, and no variable. */
+export function withoutConjuncts(expr: Expr, keys: readonly string[], take: (conjunct: Expr) => void, depth = 0): Expr {
   const reached = [...reachedFrom([expr])];
-  if (depth > MAX_DEPTH || !reached.some(isReadingClock)) return expr;
-  const inner = (part: Expr): Expr => withoutTime(part, take, depth + 1);
+  if (depth > MAX_DEPTH || !reached.some((each) => isReading(each, keys))) return expr;
+  const inner = (part: Expr): Expr => withoutConjuncts(part, keys, take, depth + 1);
   if (expr.kind === "and") return { ...expr, items: expr.items.map(inner) };
   if (expr.kind === "call" && expr.target.kind === "definition" && expr.args.length === 0)
     return inner(expr.target.body);
@@ -76,20 +77,20 @@ function withoutTime(expr: Expr, take: (conjunct: Expr) => void, depth = 0): Exp
   return { kind: "boolean", value: true, span: expr.span };
 }
 
-function isReadingClock(expr: Expr): boolean {
+function isReading(expr: Expr, keys: readonly string[]): boolean {
   const [key] = expr.kind === "call" && /(^|!)TLCGet$/.test(expr.target.name) ? expr.args : [];
-  return key?.kind === "string" && (key.value === "duration" || key.value === "stats");
+  return key?.kind === "string" && keys.includes(key.value);
 }
 
 /** Returns undefined if a conjunct has an error, or does more than to bound the time. */
 function boundsOf(conjuncts: readonly TimedConjunct[], machine: Machine): readonly TimeBound[] | undefined {
-  return unlessThrown([NoDeadline, EvaluationFault], () => conjuncts.flatMap((each) => boundOf(each, machine) ?? []));
+  return unlessThrown([NoBound, EvaluationFault], () => conjuncts.flatMap((each) => boundOf(each, machine) ?? []));
 }
 
-class NoDeadline extends Error {}
+export class NoBound extends Error {}
 
-function refuse(): never {
-  throw new NoDeadline();
+export function refuse(): never {
+  throw new NoBound();
 }
 
 /** Returns undefined if a constant turns the bound off. */

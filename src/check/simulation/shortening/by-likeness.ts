@@ -46,7 +46,7 @@ export function groundOf(
       language.compile(model, claims, { effects: "thrown" });
     if (branches === "all") return walkCode(code, false, true, LISTED_ITERATIONS);
     // Interned code lists each branch of a wide choice.
-    return walkCode(code, !isInterned, true, STEP_LIMITS.iterations);
+    return walkCode({ ...code, passed: model.passed }, !isInterned, true, STEP_LIMITS.iterations);
   });
   return walker && code?.storage && new Ground(walker, code.storage(), code.stepInvariants > 0);
 }
@@ -76,7 +76,7 @@ export function* confirmRun<S>(
   ground: Ground,
   run: readonly Stop[],
 ): TimeSliced<InterpretedWalker<S> | undefined> {
-  const walker = new InterpretedWalker(engine.system, run.length);
+  const walker = InterpretedWalker.of(engine, run.length);
   let isInside = true;
   for (const [at, { draw }] of run.entries()) {
     if (!isInside) return undefined;

@@ -84,6 +84,7 @@ export class StepDescriber {
     const { evaluator, instances, behaviour } = this.#machine;
     const isFair = fairnessTestOf(behaviour?.temporal.map(({ term }) => term) ?? []);
     let waiting: Wait["process"];
+    let transition = 0;
     const blocked = (trail: Trail, guard: Term, emptySet: Term | undefined): boolean => {
       const dataArguments = waiting ? [] : dataArgumentsOf(evaluator, trail.action);
       const step = {
@@ -103,7 +104,8 @@ export class StepDescriber {
       const leadsTo = (action: string): boolean =>
         emptySet !== undefined &&
         [...reachedFrom([guard.expr])].some((expr) => expr.kind === "call" && expr.target.name === action);
-      visit({ step, point: `${step.name} ${guard.expr.span.start}`, isImpossible, isUnfair, needs, describe, leadsTo });
+      const point = `${step.name} ${guard.expr.span.start}`;
+      visit({ step, transition, point, isImpossible, isUnfair, needs, describe, leadsTo });
       return true;
     };
     evaluator.wideSets.beginEnumeration();
@@ -113,6 +115,7 @@ export class StepDescriber {
     let isComplete = true;
     for (const [index, action] of instances.entries()) {
       waiting = this.processes.waitingAt(index, state);
+      transition = action.transition;
       if (waiting !== undefined || !this.processes.isOfAlgorithm(index)) walk.run([this.#nodeOf(index)], action);
       isComplete &&= !walk.isExhausted;
     }

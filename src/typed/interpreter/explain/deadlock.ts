@@ -102,7 +102,7 @@ export function eachBlockedIn(frame: Frame, visit: (branch: BlockedBranch) => vo
       const isImpossible = !hasRead && point.kind !== "send" && point.kind !== "receive";
       const isUnfair = lacksFairness(source.stepper, values, frame.withoutBindings());
       const needs = needsOf(source, point, at, running);
-      visit({ step, point: `${transition} ${point.span.start}`, isImpossible, isUnfair, needs, describe });
+      visit({ step, transition, point: `${transition} ${point.span.start}`, isImpossible, isUnfair, needs, describe });
       return count();
     },
   });

@@ -1,0 +1,131 @@
+import { cached } from "../base/cached.js";
+import type { Datum } from "../engine/datum.js";
+import type { Engine } from "../engine/engine.js";
+import type { Outline } from "../engine/outline.js";
+import type { CheckResult } from "../engine/result.js";
+import type { HuntedAction, Obstacle } from "../engine/search-counters.js";
+import { ActionCounts } from "../engine/search-counters.js";
+import { type Transition, writtenTransitions } from "../engine/transition-system.js";
+import { languageOf } from "../languages.js";
+import { FEATURES } from "../search/rarity/rating.js";
+import type { RoundListener } from "../search/rarity/round.js";
+import type { Simulation } from "../search/walk/simulation.js";
+
+/*
+ * Counts what the random runs and the search by rarity do in a hunt. For example, it says that `Commit` was never taken
+ * in 2,000,000 steps, and that `role[n] = "Leadr"` has stopped it. See docs/internals/agenda.md.
+ */
+
+/** It keeps up to this many states, evenly spaced, and looks at about this many of their blocked branches. */
+const SAMPLE = { states: 64, branches: 20_000 };
+
+export class HuntAccount implements RoundListener {
+  readonly #transitions: readonly Transition[];
+  readonly #counts: ActionCounts;
+  #steps = 0;
+  #depth = 0;
+  /** True for each feature of any round. */
+  readonly #isSeen = new Uint8Array(FEATURES);
+  #seen = 0;
+  #lastNewSituation: number | undefined;
+  #sample: { readonly model: Outline; readonly values: readonly Datum[] }[] = [];
+  #offers = 0;
+  #stride = 1;
+
+  constructor(transitions: readonly Transition[]) {
+    this.#transitions = transitions;
+    this.#counts = new ActionCounts(transitions.length);
+  }
+
+  addRuns({ actions, steps, longest }: Simulation): void {
+    if (actions !== undefined) this.#counts.addAll(actions.cells);
+    this.#steps += steps;
+    this.onState(longest[0]?.draws ?? 0);
+  }
+
+  onStep(transition: number): void {
+    this.#counts.add(transition, 1, 0);
+    this.#steps += 1;
+  }
+
+  onState(depth: number): void {
+    this.#depth = Math.max(this.#depth, depth);
+  }
+
+  onFeature(feature: number): void {
+    if (this.#isSeen[feature]) return;
+    // In a full table, nothing would seem new.
+    if (++this.#seen % (FEATURES / 2) === 0) this.#isSeen.fill(0);
+    this.#isSeen[feature] = 1;
+    this.#lastNewSituation = this.#steps;
+  }
+
+  /** May keep a state. `model` can have a monitor, and has the same transitions. */
+  offer(model: Outline, decode: () => readonly Datum[]): void {
+    if (this.#offers++ % this.#stride > 0 || this.#sample.push({ model, values: decode() }) < SAMPLE.states) return;
+    this.#sample = this.#sample.filter((_, at) => at % 2 === 0);
+    this.#stride *= 2;
+  }
+
+  /** Adds the counts to a result. `isExplained`: true to look for what has stopped the actions that were never taken. */
+  addTo(result: CheckResult, { isExplained = false } = {}): CheckResult {
+    const steps = new Map<string, number>();
+    const names: string[] = [];
+    for (const { name, copies } of writtenTransitions(this.#transitions))
+      for (const copy of copies) {
+        steps.set(name, (steps.get(name) ?? 0) + this.#counts.of(copy).steps);
+        names[copy] = name;
+      }
+    const untaken = names.map((name) => (steps.get(name) === 0 ? name : undefined));
+    const obstacles = isExplained && untaken.some(Boolean) ? this.#findObstacles(untaken) : undefined;
+    const actions = [...steps].map(([name, steps]): HuntedAction => {
+      const stoppedBy = obstacles?.get(name);
+      return { name, steps, ...(stoppedBy && { stoppedBy }) };
+    });
+    const counts = { ...result.counts, steps: this.#steps, depth: this.#depth };
+    return { ...result, counts, hunt: { lastNewSituation: this.#lastNewSituation, actions } };
+  }
+
+  /** @param names those of the wanted actions, by transition */
+  #findObstacles(names: readonly (string | undefined)[]): ReadonlyMap<string, readonly Obstacle[]> {
+    const points = new Map<string, Map<string, Obstacle & { count: number; isFixed: boolean }>>();
+    const engines = new Map<Outline, Engine<unknown>>();
+    let left = SAMPLE.branches;
+    for (const { model, values } of this.#sample.toReversed()) {
+      if (left <= 0) break;
+      const engine = cached(engines, model, () => languageOf(model).engine(model, []));
+      (engine.code ?? engine.actions)?.eachBlocked(engine.stateOf(values), (branch) => {
+        left -= 1;
+        const name = names[branch.transition];
+        if (name === undefined) return;
+        const ofAction = cached(points, name, () => new Map());
+        const obstacle = cached(ofAction, branch.point, () => {
+          const { line, file, text } = branch.describe();
+          return { line, file, text, count: 0, isFixed: true };
+        });
+        obstacle.count += 1;
+        obstacle.isFixed &&= branch.isImpossible;
+      });
+    }
+    // A condition on the arguments alone, such as `i # j`, matters only if there is no other.
+    const rank = (all: readonly (Obstacle & { readonly isFixed: boolean })[]): readonly Obstacle[] =>
+      all
+        .filter(({ isFixed }) => !isFixed || all.every((each) => each.isFixed))
+        .sort((one, other) => other.count - one.count)
+        .map(({ isFixed: _, ...obstacle }) => obstacle);
+    return new Map([...points].map(([name, ofAction]) => [name, rank([...ofAction.values()])]));
+  }
+}
+
+/** Adds the counts of another worker to a result. Each worker knows only its own situations. */
+export function withCountsOf(result: CheckResult, other: CheckResult): CheckResult {
+  const steps = result.counts.steps + other.counts.steps;
+  const counts = { ...result.counts, steps, depth: Math.max(result.counts.depth, other.counts.depth) };
+  const lateness = ({ hunt, counts }: CheckResult) => (hunt?.lastNewSituation ?? 0) / Math.max(1, counts.steps);
+  const lastNewSituation = Math.round(steps * Math.max(lateness(result), lateness(other))) || undefined;
+  const actions = (result.hunt?.actions ?? []).map((action, at) => {
+    const more = other.hunt?.actions[at]?.steps ?? 0;
+    return more === 0 ? action : { name: action.name, steps: action.steps + more };
+  });
+  return { ...result, counts, hunt: { lastNewSituation, actions } };
+}
