@@ -3,16 +3,19 @@ import type { Span } from "../../base/source.js";
 import type { Outline } from "../outline.js";
 import type { Rung } from "../result.js";
 import type { SplitModel } from "../split-model.js";
+import type { RisingRule } from "./loops.js";
 
 /*
  * The ability to search an endless model in finite parts or copies. For example, a rung allows "at most 3 messages in
  * flight", and a variant renumbers the tickets of the bakery. See docs/internals/ladder.md and variants.md.
  */
 
-export interface Bounding<M extends Outline> {
+export interface Bounding<M extends Outline, S> {
   hasChannels(model: M): boolean;
   /** Lists the ways to make an endless model finite, in the order in which to try them. It makes none of them. */
   variants(model: M, selected: readonly number[]): readonly VariantRow[];
+  /** Returns undefined if no numbers can rise, or if the steps, these claims or the fairness need their true values. */
+  risingRule(model: M, claims: readonly number[]): RisingRule<S> | undefined;
   /** Returns the ways to search the model within bounds. */
   rungs(model: M): Rungs;
   /**
@@ -132,6 +135,8 @@ export interface StampVariant {
   readonly model: Outline;
   /** Returns a model in which more is exact, so that it has fewer false failures. It may be `model` itself. */
   finerModel(): Outline;
+  /** Returns a model that a constraint cuts where a wide gap shrinks. So none of its loops lets a number catch up. */
+  withoutGuesses?(): Outline;
   /** The original without the constraints that read a stamp. It is the same object if there are none. */
   readonly real: Outline;
   /** The selected claims that can be checked in `model`. Deadlock and assertions always can. */

@@ -1,3 +1,5 @@
+import type { Rising } from "../result.js";
+
 /*
  * What the searches for hangs hand to their judge (check/hangs/). For example, `{ states: [a, b, c, b], start: 1 }`
  * goes from `a` to `b`, and then through `c` and `b` for ever. `{ states: [a, b], start: 1 }` stops in `b`.
@@ -24,4 +26,33 @@ export interface LoopSource<S> {
    * Shortening asks this for each earlier state of each trial.
    */
   close?(states: readonly S[], start: number): RealLoop<S> | undefined;
+}
+
+/** Recognises steps that can repeat for ever with higher numbers. See docs/internals/rising-loops.md. */
+export interface RisingRule<S> {
+  /**
+   * Returns undefined unless each further round has the same branches, fair groups and values of the claims'
+   * predicates. Only later rounds may leave a constraint, and only one on a number that rises.
+   */
+  risingOf(loop: RealLoop<S>): Omit<Rising, "to"> | undefined;
+  /** True if `last` is `first` with higher numbers, of which none catches up. Further rounds may satisfy the rule. */
+  isRaised(first: S, last: S): boolean;
+  distance(one: S, other: S): Distance;
+  /**
+   * Takes random runs inside the constraints. Returns their raised loops, and the work as in agenda/work.ts.
+   *
+   * @param isAvoided most runs take such a step only if there is no other
+   */
+  sample(
+    seed: number,
+    isAvoided?: (before: S, after: S) => boolean,
+  ): { readonly loops: readonly RealLoop<S>[]; readonly work: number };
+}
+
+/** How much two states differ, apart from the sizes of their stamps. */
+export interface Distance {
+  /** The variables that differ in more than stamps. */
+  readonly variables: number;
+  /** The comparisons of two stamps that have another result. */
+  readonly comparisons: number;
 }

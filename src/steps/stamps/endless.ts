@@ -47,6 +47,9 @@ const MAX_COMPARED = 6;
 
 type Values = readonly Value[];
 
+/** By family: the T of each owner whose stamps rise. */
+export type Thresholds = readonly ReadonlyMap<string, number>[];
+
 interface Habit {
   /** How far chance overrules the priorities. */
   readonly noise: number;
@@ -117,23 +120,33 @@ function risingIn(
   families: readonly StampFamily[],
 ): readonly number[] | undefined {
   const thresholds = thresholdsOf(present(path[from]), present(path.at(-1)), () => path.slice(from), families);
-  const rising = thresholds?.flatMap((byOwner, at) => {
-    const isRaised = (part: Stripped | undefined) =>
-      stampsOf(part, at).some((stamp, index) => stamp > (byOwner.get(ownerOf(part, at, index)) ?? Infinity));
-    return present(families[at]).slots.filter(
-      (slot) => byOwner.size > 0 && path.slice(from).some(({ parts }) => isRaised(parts[slot])),
-    );
-  });
+  const rising = thresholds && slotsAbove(thresholds, path.slice(from), families);
   return rising?.length ? rising.sort((one, other) => one - other) : undefined;
 }
 
+/** Returns the slots that have a stamp above its threshold in one of these states. */
+export function slotsAbove(
+  thresholds: Thresholds,
+  states: readonly Pick<Visit, "parts">[],
+  families: readonly StampFamily[],
+): number[] {
+  return thresholds.flatMap((byOwner, at) => {
+    const isRaised = (part: Stripped | undefined) =>
+      stampsOf(part, at).some((stamp, index) => stamp > (byOwner.get(ownerOf(part, at, index)) ?? Infinity));
+    return present(families[at]).slots.filter(
+      (slot) => byOwner.size > 0 && states.some(({ parts }) => isRaised(parts[slot])),
+    );
+  });
+}
+
 export class Walker {
+  /** From 1 to 2 ** 31 - 2. */
+  seed = 12345;
   readonly #actors: readonly Actor[];
   readonly #priorities = new Map<string, number>();
   readonly #seen = new Set<string>();
   #noise = 0;
   #isGreedy = false;
-  #seed = 12345;
 
   constructor(
     readonly program: Program,
@@ -218,8 +231,8 @@ export class Walker {
 
   /** The generator of Park and Miller. */
   #random(): number {
-    this.#seed = (this.#seed * 48271) % 2147483647;
-    return this.#seed / 2147483647;
+    this.seed = (this.seed * 48271) % 2147483647;
+    return this.seed / 2147483647;
   }
 
   #ranked<T>(choices: readonly T[], name: string): readonly T[] {
@@ -339,15 +352,15 @@ function ownerOf(stripped: Stripped | undefined, family: number, index: number):
 }
 
 /**
- * Takes the ends of a path, which differ only in their stamps, and all its states. Returns for each family the T of
- * each owner whose stamps rise; undefined if the path need not repeat.
+ * Takes the ends of a path, which differ only in their stamps, and all its states. Returns undefined if the path need
+ * not repeat.
  */
 export function thresholdsOf(
   first: Stripped,
   last: Stripped,
   states: () => readonly Stripped[],
   families: readonly StampFamily[],
-): readonly ReadonlyMap<string, number>[] | undefined {
+): Thresholds | undefined {
   const thresholds = families.map(() => new Map<string, number>());
   for (const [at, family] of families.entries()) {
     for (const owner of family.owners ? new Set(first.owners[at]) : [""]) {

@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
 import { countWork } from "../../typed/interpreter/semantics/work.js";
+import { compute } from "../../typed/ir/arithmetic.js";
 import { componentsOf, fieldTypesOf, type Type } from "../../typed/ir/ir.js";
 import {
   asProduct,
@@ -30,7 +31,7 @@ export function placesOf(shape: Shape, family: Family): Places {
 
 /** A value, taken apart. */
 export interface Stripped {
-  /** Equal for two values of one type exactly if they differ only in their stamps. */
+  /** Equal for two values of one type exactly if they differ only in their stamps, by multiples of the periods. */
   readonly rest: string;
   /** By family, in canonical order. */
   readonly stamps: readonly (readonly number[])[];
@@ -56,7 +57,8 @@ export function strip(whole: Value, slot: number, families: readonly StampFamily
       present(stamps[family]).push(value);
       if (atoms)
         present(owners[family]).push(atoms.map((atom) => textOf(present(position.site.atoms.get(atom)), [])).join());
-      return "#";
+      const { period } = present(families[family]);
+      return period === 1 ? "#" : `#${compute("mod", value, period)}`;
     }
     if (typeof value !== "object" || value === null) return String(value);
     const inside = (at: number, outer = places) => outer.map((each) => placesAt(each, at));

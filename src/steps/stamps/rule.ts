@@ -21,6 +21,8 @@ export interface Rule {
   refine?(families: readonly StampFamily[], model: Model, given: Given): readonly StampFamily[] | undefined;
   /** True to leave a family its true values if a claim needs them, in place of refusing that claim. */
   readonly keepsTrueValues?: boolean;
+  /** True to accept `mod` with a constant. No model may then be written, because renumbering changes remainders. */
+  readonly acceptsRemainders?: boolean;
   /** Present if it needs a channel that fills. Returns what rules out that channel. */
   obstacleIn?(channel: number, model: Model, claims: readonly number[]): StampObstacle | undefined;
   /** True if a step of the variant can change the state although its real step stutters. */

@@ -7,6 +7,9 @@ import type { Rule } from "./rule.js";
 /** A family that a claim needs keeps its values, which is exact. They may well be bounded. */
 export const TRUE_VALUES: Rule = { keepsTrueValues: true };
 
+/** For rising loops. `view mod 3` is the same in each round, if a round raises `view` by a multiple of 3. */
+export const REMAINDERS: Rule = { acceptsRemainders: true };
+
 export const DEAD_LOCALS: Rule = {
   rewrite(model, { claims }) {
     const reset = resetDeadLocals(model, claims);

@@ -31,7 +31,7 @@ function node(tag: string, parts: readonly Tree[] = [], isBag = false): Tree {
   return { tag, parts, isBag };
 }
 
-function treeOf(datum: Datum, isSorted: boolean): Tree {
+export function treeOf(datum: Datum, isSorted: boolean): Tree {
   if (typeof datum === "number") return datum;
   if (datum === null || typeof datum === "boolean") return node(`${datum}`);
   const all = (data: readonly Datum[]) => data.map((each) => treeOf(each, isSorted));
