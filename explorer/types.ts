@@ -1,5 +1,6 @@
 import type { StepperState, StepperStep } from "everystep";
 import type { SpecData } from "../src/base/spec-data.js";
+import type { Rising } from "../src/engine/result.js";
 import type { DataNames } from "../src/report/sharing/data-names.js";
 import type { SpecWithData } from "../src/report/sharing/short-paths.js";
 
@@ -42,7 +43,7 @@ export interface Walk {
   readonly start: StepperState;
   readonly steps: readonly StepperStep[];
   /** For an infinite behaviour, the step from the last state back to an earlier one, given by its index. */
-  readonly back?: { readonly step: StepperStep; readonly to: number } | undefined;
+  readonly back?: { readonly step: StepperStep; readonly to: number; readonly rising?: Rising | undefined } | undefined;
   readonly end?: LastMove | undefined;
 }
 

@@ -94,7 +94,10 @@ function ScenePanel({ session, shown }: { readonly session: Session; readonly sh
           </button>
         )}
         {walk.back && position === walk.steps.length && (
-          <p class="bad">The next step returns to state {walk.back.to}, and so on for ever.</p>
+          <p class="bad">
+            The next step {walk.back.rising ? "leads to a state like" : "returns to"} state {walk.back.to}, and so on
+            for ever.
+          </p>
         )}
         {isPlaying && <GameExports session={session} spec={spec} walk={walk} />}
         <button type="button" class="save" onClick={() => save().catch(session.reportError)}>

@@ -27,7 +27,8 @@ export async function diagramStory(request: DiagramRequest): Promise<Story> {
   if (first === 0) return storyOf(await traceOf(request), stepper.model, { ...failure, order });
   // The start of the loop, and the states that an explanation names, can lie before this part.
   const part = { ...stepper.trace(start, back === undefined ? steps : [...steps, back.step]), omitted: first };
-  return { ...storyOf(part, stepper.model, { ...failure, why: undefined, order }), loop: back?.to, stays };
+  const story = storyOf(part, stepper.model, { ...failure, why: undefined, order });
+  return { ...story, loop: back?.to, rises: back?.rising?.rises, stays };
 }
 
 /** Returns the diagram of a whole walk as an SVG document. */
@@ -42,6 +43,7 @@ export async function traceOf({
   stays,
   arbitrary,
 }: DiagramRequest): Promise<Trace> {
-  const loop = back || stays ? { start: back?.to ?? steps.length, back: back?.step.step, fairness: [] } : undefined;
+  const { to = steps.length, step, rising } = back ?? {};
+  const loop = back || stays ? { start: to, back: step?.step, rising, fairness: [] } : undefined;
   return { ...(await stepperOf(spec)).trace(start, steps), loop, arbitrary };
 }

@@ -1,6 +1,7 @@
 import type { StepperState, StepperStep, Trace } from "everystep";
 import { completeTrace } from "../../src/explore/complete-trace.js";
 import { findStep, type Stepper } from "../../src/explore/stepper.js";
+import { endOfLoop } from "../../src/report/rising-loop.js";
 import {
   detailOf,
   failureFingerprint,
@@ -64,11 +65,11 @@ export async function replayTrace(request: { readonly spec: SpecInput; readonly 
 }
 
 function loopStep({ states, loop }: Trace, steps: readonly StepperStep[], stepper: Stepper): Walk["back"] {
-  const [last, first] = [steps.at(-1)?.state ?? states[0], loop && states[loop.start]];
+  const [last, first] = [steps.at(-1)?.state ?? states[0], endOfLoop({ states, loop })];
   if (last === undefined || first === undefined || loop?.back === undefined || steps.length + 1 < states.length)
     return undefined;
   const step = findStep(stepper, last, { ...first, step: loop.back });
-  return step && { step, to: loop.start };
+  return step && { step, to: loop.start, ...(loop.rising && { rising: loop.rising }) };
 }
 
 interface Link {

@@ -38,10 +38,10 @@ export interface TemporalSemantics<S> {
   readonly fairnessFault: { readonly fault: Fault; readonly state: S | undefined } | undefined;
   /** Evaluates one of `Fairness.conditions` for the step to `next`. One about steps is false if nothing changes. */
   conditionIn(state: S, condition: number, next: S): Truth;
-  /** `loop`: the states of a cycle, in order. Missing if the language has no named branches. */
-  avoidedBranches?(loop: readonly S[]): readonly AvoidedBranch[];
+  /** `loop`: the states of a cycle, in order, and where its last step leads. Missing without named branches. */
+  avoidedBranches?(loop: readonly S[], end: S): readonly AvoidedBranch[];
   /** See `Loop.idleWithoutFairness`. */
-  idleWithoutFairness?(loop: readonly S[]): readonly string[];
+  idleWithoutFairness?(loop: readonly S[], end: S): readonly string[];
   stepInvariant(claim: number, before: S, after: S): Truth;
   /** Evaluates an invariant or the predicate of an `always possible` in a state. */
   holdsIn(claim: number, state: S): Truth;

@@ -1,7 +1,9 @@
+import { present } from "../base/present.js";
 import type { Datum } from "../engine/datum.js";
 import type { Trace, TraceStep } from "../engine/result.js";
 import { isInternal, withoutInternal } from "../engine/scopes.js";
 import { isSameDatum } from "../report/plain-data.js";
+import { unrolled } from "../report/rising-loop.js";
 import { sameStepsAs } from "./step-effects.js";
 import type { Stepper, StepperState } from "./stepper.js";
 
@@ -17,7 +19,8 @@ interface Path {
 export function completeTrace(trace: Trace, stepper: Stepper): Trace {
   const { variables } = stepper;
   const shown = variables.filter((variable) => !isInternal(variable));
-  const [first, ...others] = trace.states;
+  const all = unrolled(trace).states;
+  const [first, ...others] = all;
   if (shown.length === variables.length || first?.values.length !== shown.length) return trace;
   const blanks = stepper.initialStates(1)[0]?.values ?? [];
   const start = variables.map((each, slot) => (isInternal(each) ? blanks[slot] : first.values[shown.indexOf(each)]));
@@ -35,8 +38,11 @@ export function completeTrace(trace: Trace, stepper: Stepper): Trace {
   const found: (readonly Datum[])[] = [];
   for (let path = paths[0]; path !== undefined; path = path.before) found.push(path.state.values);
   found.reverse();
-  const states = trace.states.slice(0, found.length).map((state, at) => ({ ...state, values: found[at] ?? [] }));
-  return { ...trace, variables, states, loop: found.length === trace.states.length ? trace.loop : undefined };
+  const states = all.slice(0, found.length).map((state, at) => ({ ...state, values: found[at] ?? [] }));
+  const loop = found.length === all.length ? trace.loop : undefined;
+  if (loop?.rising === undefined) return { ...trace, variables, states, loop };
+  const rising = { ...loop.rising, to: present(states.pop()) };
+  return { ...trace, variables, states, loop: { ...loop, rising } };
 }
 
 /** A read changes only internal variables, so the states do not show which process has read what. */

@@ -1,10 +1,12 @@
 import { present } from "../base/present.js";
 import { unlessThrown } from "../base/unless-thrown.js";
 import type { Outline } from "../engine/outline.js";
-import type { Trace, TraceState, TraceStep } from "../engine/result.js";
+import type { Loop, Trace, TraceState, TraceStep } from "../engine/result.js";
+import { languageOf } from "../languages.js";
 import { groupDigits } from "../report/phrases.js";
 import { isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
+import { endOfLoop } from "../report/rising-loop.js";
 import { formatActor } from "../report/step.js";
 import { engineOf } from "./engine-of.js";
 import { type Mismatch, mismatch, StepMatcher } from "./match-step.js";
@@ -54,7 +56,7 @@ export interface Replay {
   readonly difference: { readonly original: number; readonly values: readonly ValueDifference[] } | undefined;
   /** True if the replay has exactly the states of the trace, and ends in the same way. */
   readonly isIdentical: boolean;
-  /** For a trace with a loop that was replayed to its end: true if it returns to the same state. */
+  /** For a trace with a loop that was replayed to its end: true if it returns to the same state, or rises again. */
   readonly isLoopClosed: boolean | undefined;
   readonly claim: ReplayVerdict | undefined;
 }
@@ -108,11 +110,11 @@ class Replayer {
     const steps = [...this.#steps];
     const isSame = stop === undefined && steps.length + 1 === states.length && this.#hasSameStates();
     const closing = failingStep ?? loop?.back;
-    const [before, after] = [present(states.at(-1)), loop && states[loop.start]];
+    const [before, after] = [present(states.at(-1)), endOfLoop(trace)];
     if (closing !== undefined)
       stop ??= this.#take({ step: closing, before, after }, states.length) ?? this.#finishAdded();
     const visited = [start, ...this.#steps.flatMap(({ state }) => state ?? [])];
-    const isLoopClosed = loop && (stop ? undefined : isSameDatum(this.#here.values, this.#states[loop.start]?.values));
+    const isLoopClosed = loop && (stop ? undefined : this.#closes(loop, visited, claim));
     const endsAlike = failingStep === undefined ? stop === undefined && isLoopClosed !== false : stop?.kind === "error";
     return {
       ...{ start, startNote, steps, pairs: this.#pairs, stop, isLoopClosed },
@@ -120,6 +122,18 @@ class Replayer {
       isIdentical: isSame && endsAlike,
       claim: claim === undefined ? undefined : checkReplay(stepper, claim, visited, trace),
     };
+  }
+
+  /** Other constants can end the repetition of a rising loop in a later round, although its first round replays. */
+  #closes({ start, rising }: Loop, visited: readonly StepperState[], claim: string | undefined): boolean {
+    const first = present(this.#states[start]);
+    if (isSameDatum(this.#here.values, first.values)) return true;
+    const { model } = this.stepper;
+    const claims = model.claims.flatMap(({ name }, at) => (name === claim ? at : []));
+    const rule = rising && languageOf(model).bounding?.risingRule(model, claims);
+    if (rule === undefined) return false;
+    const states = visited.map(({ values }) => engineOf(model).stateOf(values));
+    return rule.risingOf({ states, start: visited.indexOf(first) }) !== undefined;
   }
 
   /** Gives each process that is blocked at an added label a last turn. */

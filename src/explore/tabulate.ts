@@ -2,6 +2,7 @@ import type { Diagnostic } from "../base/diagnostic.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, Shown, Trace } from "../engine/result.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
+import { unrolled } from "../report/rising-loop.js";
 import { type Figure, listTraces } from "../report/titled-traces.js";
 import type { ChosenColumns } from "../report/trace.js";
 import { findColumns, groupOfExpression, listColumnGroups, selectChanging } from "../report/trace-columns.js";
@@ -41,7 +42,7 @@ export function tabulate(
     return { title, rows, groups, unchanged: listUnchanged(all, groups) };
   }
   const groups = [...new Set(chosen.map((text) => text.trim()))].map(
-    (text) => findColumns(all, text) ?? groupOfExpression(text, evaluateAlong(trace, text, loadModel())),
+    (text) => findColumns(all, text) ?? groupOfExpression(text, evaluateAlong(unrolled(trace), text, loadModel())),
   );
   return { title, rows, groups, unchanged: [] };
 }

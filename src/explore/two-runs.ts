@@ -5,6 +5,7 @@ import { formatOneLine } from "../report/explain-violation.js";
 import { groupDigits, pluralize } from "../report/phrases.js";
 import { hasForm, isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
+import { formatReturn } from "../report/rising-loop.js";
 import { isSparseMap } from "../report/sparse-maps.js";
 import { formatChoices, formatStep } from "../report/step.js";
 import { formatBrief, formatDatum } from "../report/values.js";
@@ -127,6 +128,11 @@ function formatSubject(claim: string): string {
   return claim === "deadlock" ? "`done when`" : sanitize(claim);
 }
 
+const LOOPS = {
+  plain: { closed: "The loop closes again.", open: "The loop does not close." },
+  rising: { closed: "The loop can repeat for ever again.", open: "The loop is not shown to repeat for ever." },
+};
+
 function summarizeReplay(
   first: FirstRun,
   stepper: Stepper,
@@ -170,7 +176,7 @@ function summarizeReplay(
     details.push(`The states first differ in state ${state}: ${formatDifferences(difference.values)}.`);
   }
   if (isLoopClosed !== undefined && first.trace.loop?.back !== undefined)
-    details.push(isLoopClosed ? "The loop closes again." : "The loop does not close.");
+    details.push(LOOPS[first.trace.loop.rising ? "rising" : "plain"][isLoopClosed ? "closed" : "open"]);
   return { headline: headline.join(" "), details, tone: toneOf(first, replay) };
 }
 
@@ -346,7 +352,7 @@ function firstCell(first: FirstRun, at: number): RunCell {
   const text = formatText(present(recordedStep(first, at)));
   if (failingStep !== undefined)
     return { state: at, text, changes: [], notes: ["ends in an error"], mark: "violation" };
-  return { state: at, text, changes: [`back to state ${groupDigits(trace.loop?.start ?? 0)}`], notes: [] };
+  return { state: at, text, changes: [formatReturn(present(trace.loop))], notes: [] };
 }
 
 function stepCell(trace: Trace, state: number): RunCell {

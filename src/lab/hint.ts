@@ -164,7 +164,7 @@ class HintFinder {
     const trace = await this.#solutionTrace(claim);
     const withoutRun = (): Hint =>
       hints.build(this.#isAnswered(claim.name) && claim.kind !== "reachable" ? "allows" : "forbids", topic);
-    if (trace === undefined) return withoutRun();
+    if (trace === undefined || trace.loop?.rising) return withoutRun();
     if (sides === undefined) return this.#replaySolution(topic, trace) ?? withoutRun();
     const { path, indices, isWhole } = sides.answer.follow(sides.solution, trace, hints.hasTime);
     if (!hints.hasTime()) return withoutRun();

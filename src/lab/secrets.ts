@@ -2,7 +2,7 @@ import type { Diagnostic } from "../base/diagnostic.js";
 import { lineAt } from "../base/sources/locate.js";
 import { emptiedClaimOf } from "../engine/finding.js";
 import type { Remark } from "../engine/remark.js";
-import type { ClaimResult, FaultResult, NamedValue, Trace, TraceStep, Wait } from "../engine/result.js";
+import type { ClaimResult, FaultResult, NamedValue, Trace, TraceState, TraceStep, Wait } from "../engine/result.js";
 import type { Fault, Part } from "../engine/transition-system.js";
 import { joinWords } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
@@ -131,15 +131,21 @@ export class Secrets {
     const idle = loop?.idle?.flatMap((each) =>
       this.#hasStep(each.step) ? [] : { ...each, waits: this.waits(each.waits) },
     );
+    const rising = loop?.rising && { ...loop.rising, to: this.#state(loop.rising.to) };
+    const back = loop?.back && this.#step(loop.back);
     return {
       ...trace,
-      states: states.map((state) => ({
-        ...state,
-        step: state.step && this.#step(state.step),
-        // `clock(1)` is a line of a `show`, and `Mutex.inside` one of a refinement.
-        shows: state.shows.filter(({ name }) => !this.#hasName(name.replace(/[(.].*/s, ""), "show", "refines")),
-      })),
-      loop: loop && { ...loop, back: loop.back && this.#step(loop.back), ...(idle && { idle }) },
+      states: states.map((state) => this.#state(state)),
+      loop: loop && { ...loop, back, ...(idle && { idle }), ...(rising && { rising }) },
+    };
+  }
+
+  #state(state: TraceState): TraceState {
+    return {
+      ...state,
+      step: state.step && this.#step(state.step),
+      // `clock(1)` is a line of a `show`, and `Mutex.inside` one of a refinement.
+      shows: state.shows.filter(({ name }) => !this.#hasName(name.replace(/[(.].*/s, ""), "show", "refines")),
     };
   }
 

@@ -8,6 +8,7 @@ import { migrateResult } from "../engine/remarks/migration.js";
 import type { CheckResult, Trace } from "../engine/result.js";
 import { sanitize } from "../report/printable-text.js";
 import { remarksOnWarnings, type Warning } from "../report/remarks/of-warnings.js";
+import { unrolled } from "../report/rising-loop.js";
 import type { SpecInput } from "../tla/core.js";
 import { damagedRun, newerRun, notARun } from "./errors.js";
 import { readBytes, writeOutput } from "./files.js";
@@ -22,7 +23,10 @@ import { readVersion } from "./version.js";
  */
 
 const MAGIC = Buffer.from("everystep run\n", "latin1");
-/** One reader serves all formats. 2 added the fields of variants, 3 spans in other texts, 4 TLA+, and 5 `remarks`. */
+/**
+ * One reader serves all formats. 2 added the fields of variants, 3 spans in other texts, and 4 TLA+. 5 added `remarks`,
+ * and rising loops, whose last step an earlier reader would end in a false state.
+ */
 const FORMAT = 5;
 const MAX_BYTES = limits.runSize.value;
 
@@ -122,7 +126,8 @@ export function findInconsistentTrace(result: CheckResult): string | undefined {
       [...(evidence?.claims ?? []), ...(evidence?.faults ?? [])].map(({ trace }) => [`remarks[${at}]`, trace] as const),
     ),
   ];
-  const isWrong = ({ states, variables, loop }: Trace): boolean =>
-    states.some(({ values }) => values.length !== variables.length) || (loop?.start ?? -1) >= states.length;
+  const isWrong = (trace: Trace): boolean =>
+    unrolled(trace).states.some(({ values }) => values.length !== trace.variables.length) ||
+    (trace.loop?.start ?? -1) >= trace.states.length;
   return traces.find(([, trace]) => trace !== undefined && isWrong(trace))?.[0];
 }

@@ -22,6 +22,7 @@ export function isNarrated({ states, loop }: Trace): boolean {
  * of the `causes` of a failure names is left out, and so is one whose count ends a finite trace.
  */
 export function findLoopCounters(trace: Trace, causes: readonly { readonly text: string }[] = []): ReadonlySet<number> {
+  const rising = trace.loop?.rising?.rises.flatMap(({ variables }) => variables) ?? [];
   const named = causes.flatMap(({ text }) => text.match(/(?<!\.)\.[\p{L}\p{M}\p{N}_]+/gu) ?? []);
   const visited = new Map<string, Set<string | undefined>>();
   const moves = trace.states.flatMap(({ step, values }, at) => {
@@ -36,7 +37,7 @@ export function findLoopCounters(trace: Trace, causes: readonly { readonly text:
   const slots = trace.variables.flatMap((variable, slot) => {
     if (variable.role !== "local" || named.some((end) => variable.name.endsWith(end))) return [];
     // A trace shows the first value of a loop's name or a procedure's local, so it has to show the later ones.
-    if (variable.scope !== undefined) return [];
+    if (variable.scope !== undefined || rising.includes(variable.name)) return [];
     const own = moves.filter(({ step }) => step.name === variable.process);
     // A process that stays at one label keeps its data in locals, such as a clock.
     if (own.every(({ step }) => step.from === step.to)) return [];

@@ -27,7 +27,10 @@ export function withAlias(trace: Trace): Trace | undefined {
 }
 
 function withShows(trace: Trace, showsOf: (state: TraceState, at: number) => readonly ShowLine[]): Trace {
-  return { ...trace, states: trace.states.map((state, at) => ({ ...state, shows: showsOf(state, at) })) };
+  const show = (state: TraceState, at: number): TraceState => ({ ...state, shows: showsOf(state, at) });
+  const { states, loop } = trace;
+  const rising = loop?.rising && { ...loop.rising, to: show(loop.rising.to, states.length) };
+  return { ...trace, states: states.map(show), ...(rising && { loop: { ...loop, rising } }) };
 }
 
 /** Formats the values of `show` declarations, and the step of a refined spec. After the first state, only changes. */

@@ -36,6 +36,7 @@ import type { Warning } from "./remarks/of-warnings.js";
 import { formatRemarkSections } from "./remarks/placement.js";
 import type { RemarkedResult } from "./remarks/remarks.js";
 import { holdsWithoutConstraints } from "./remarks/renumbering.js";
+import { describeRising } from "./rising-loop.js";
 import { formatFaultLines } from "./runtime-errors.js";
 import { formatMemoryBoundLines } from "./steps/memory-bound.js";
 import { formatStrictLines } from "./strict.js";
@@ -315,6 +316,7 @@ export function formatClaimBlock(
     ...reason,
     ...note,
     ...fair,
+    ...formatRisingLines(claim.trace, style),
     ...deadlock,
     ...formatBlockedLines(claim.waits ?? [], style, options.full),
     ...(claim.kind === "deadlock" ? formatDeadlockNotes(claim.trace) : []),
@@ -322,6 +324,12 @@ export function formatClaimBlock(
     ...noReturn,
     ...induction,
   ];
+}
+
+function formatRisingLines(trace: Trace, style: Style): string[] {
+  const head = "Loop:";
+  const lines = describeRising(trace).flatMap((sentence) => wrapWords(sentence, REPORT_WIDTH - head.length - 1));
+  return lines.map((line, at) => `${at === 0 ? style.strong(head) : " ".repeat(head.length)} ${line}`);
 }
 
 /** Code stays on one line, to be copied. */

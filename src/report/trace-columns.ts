@@ -3,6 +3,7 @@ import type { Shown, Trace, TraceVariable } from "../engine/result.js";
 import { isInScope, isInternal, shownName } from "../engine/scopes.js";
 import { groupBy, hasForm, isEqual } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
+import { unrolled } from "./rising-loop.js";
 import { currentNotation, formatDatum, formatField, formatKey } from "./values.js";
 
 /*
@@ -36,7 +37,8 @@ export const OUT_OF_SCOPE: Shown = { said: "" };
 const ORDER: readonly TraceVariable["role"][] = ["pc", "variable", "local", "channel"];
 
 /** Returns the groups of the shows, labels, variables, locals and channels, in this order. */
-export function listColumnGroups(trace: Trace): ColumnGroup[] {
+export function listColumnGroups(whole: Trace): ColumnGroup[] {
+  const trace = unrolled(whole);
   if (trace.states.length === 0) return [];
   const variables = ORDER.flatMap((role) =>
     trace.variables.flatMap((variable, slot) =>

@@ -3,6 +3,7 @@ import type { Shown, TraceStep } from "../engine/result.js";
 import { abridgeList, pluralize } from "./phrases.js";
 import { hasForm, isEqual, without } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
+import { formatLoopNote } from "./rising-loop.js";
 import type { Figure } from "./titled-traces.js";
 import { type Column, type ColumnGroup, OUT_OF_SCOPE } from "./trace-columns.js";
 import { keysOf } from "./untyped-values.js";
@@ -22,7 +23,7 @@ export interface TraceTable {
 export interface Row {
   /** A state, the step back to the start of a loop, stuttering for ever, or a step that ends in an error. */
   readonly kind: "state" | "loop" | "stuttering" | "failing";
-  /** Index of the state whose values it has; undefined for a failing step. */
+  /** Index of the state whose values it has; undefined for a failing step. A rising loop adds a state. */
   readonly state: number | undefined;
   /** Index of the state before the step. */
   readonly before: number | undefined;
@@ -51,14 +52,10 @@ export function listRows({ trace, failing }: Figure): Row[] {
   if (failing !== undefined)
     rows.push({ ...end, kind: "failing", state: undefined, step: failing, note: "ends in an error" });
   else if (loop?.back !== undefined) {
-    const note = formatLoopNote(loop.start);
-    rows.push({ ...end, kind: "loop", state: loop.start, step: loop.back, note });
+    const state = loop.rising ? states.length : loop.start;
+    rows.push({ ...end, kind: "loop", state, step: loop.back, note: formatLoopNote(loop) });
   } else if (loop !== undefined) rows.push({ ...end, kind: "stuttering", state: last, text: "stays here for ever" });
   return rows;
-}
-
-export function formatLoopNote(state: number): string {
-  return `back to state ${state}, for ever`;
 }
 
 /** Returns the number of the state, or a sign for a row after the last state. */

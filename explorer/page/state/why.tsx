@@ -1,4 +1,5 @@
 import { truncate } from "../../../src/report/printable-text.js";
+import { describeRising } from "../../../src/report/rising-loop.js";
 import { activeTab, hasDetails, MAX_DRAWN_STEPS } from "../layout.js";
 import { isVisible } from "../panels.js";
 import type { Session, Shown } from "../session/session.js";
@@ -30,7 +31,9 @@ export function Why({ session, shown: { outcome, view } }: { readonly session: S
   const isDrawn = isBrief && activeTab.value === "Space-time" && last > 0 && last <= MAX_DRAWN_STEPS;
   const why = outcome.failure?.why;
   const isInLastRow = loop === undefined ? why?.failing?.length : loop.idle && why;
-  const reasons = isInLastRow && isDrawn ? [] : [...outcome.reasons, ...(loop ? [`${ending} forever`] : [])];
+  const rising = outcome.trace ? describeRising(outcome.trace) : [];
+  const repeats = loop && !loop.rising ? [`${ending} forever`] : [];
+  const reasons = [...(isInLastRow && isDrawn ? [] : [...outcome.reasons, ...repeats]), ...rising];
   const items = [...reasons.map((text) => ({ text, values: "" })), ...blocked];
   // No state shows why a loop is fair, so none of its reasons is left out.
   const listed = isBrief && loop === undefined ? items.slice(0, MAX_LISTED) : items;

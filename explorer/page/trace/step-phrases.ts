@@ -24,8 +24,8 @@ export function describeTaken(shown: Shown, first: number, end: number): readonl
 
 /** Returns the account of the step after the walk. It leads back to the state with index `target`, or else fails. */
 export function describeLast(shown: Shown, step: TraceStep, target: number | undefined): StepAccount | undefined {
-  const { steps, start } = shown.walk;
-  const state = target === undefined ? undefined : (steps[target - 1]?.state ?? start);
+  const { steps, start, back } = shown.walk;
+  const state = target === undefined ? undefined : (back?.rising?.to ?? steps[target - 1]?.state ?? start);
   return accountAfter(shown, steps.length, NEARBY_STEPS, { step, state });
 }
 

@@ -11,9 +11,11 @@ export interface TraceEnd {
 
 export function endOf({ walk: { steps, back }, outcome }: Pick<Shown, "walk" | "outcome">): TraceEnd {
   const whole = outcome?.trace?.states.length === steps.length + 1 ? outcome : undefined;
+  const loop = whole?.trace?.loop ?? (back && { start: back.to, back: back.step.step, fairness: [] });
   return {
     failure: whole?.status === "fails" ? whole.name.replace(/^no /, "") : undefined,
-    loop: whole?.trace?.loop ?? (back && { start: back.to, back: back.step.step, fairness: [] }),
+    // Only the walk has the internal variables of its end.
+    loop: loop && { ...loop, rising: back?.rising },
     failing: whole?.failure?.failing,
   };
 }

@@ -1,6 +1,7 @@
 import type { StepperStep, TraceStep } from "everystep";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { tagsOf } from "../../../src/report/messages/step-tags.js";
+import { formatLoopNote } from "../../../src/report/rising-loop.js";
 import type { StepAccount } from "../../../src/report/steps/step-account.js";
 import { phrasesOf, rowPhrasesOf } from "../../../src/report/steps/step-phrases.js";
 import { weaknessOf } from "../../induction/weakness.js";
@@ -93,7 +94,7 @@ export function TraceList({ session }: { readonly session: Session }) {
                     <StepName step={withoutTags(loop.back)} hasChoices={false} />
                     <Mark step={loop.back} />
                     <Phrases account={describeLast(shown, loop.back, loop.start)} />
-                    <span class="loop"> back to state {loop.start}, for ever</span>
+                    <span class="loop"> {formatLoopNote(loop)}</span>
                   </>
                 ) : (
                   <span class="loop">stays here for ever</span>

@@ -6,6 +6,7 @@ import type { LastMove, SpecInput, Walk } from "../../types.js";
 import { stepperOf } from "../../worker/compile.js";
 import { describeState } from "../../worker/describe-state.js";
 import { standingOf } from "../../worker/game/standing.js";
+import { runOfGame } from "../../worker/game/written-run.js";
 import { forcedSteps, turnAfter } from "../../worker/game.js";
 import { sceneOfWalk } from "../../worker/scene.js";
 import { specIn } from "./game-specs.js";
@@ -361,5 +362,36 @@ describe("the switches of a move", () => {
 var told: 1..2 -> 0..2 = [_: 0]
 action Tell { pick v in 1..2 { told[1] := v  told[2] := v } }`);
     expect(await switchesAfter(spec, [])).toEqual([]);
+  });
+});
+
+describe("a loop whose tickets grow", () => {
+  const path = new URL("../../../test/steps/stamps/rising/hangs/bakery_newest.steps", import.meta.url);
+  const bakery = specOf(readFileSync(path, "utf8"));
+  const round = ["P(2): draw", "P(2): wait", "P(2): cs", "P(3): draw", "P(3): wait", "P(3): cs"];
+
+  it("wins once the starved ticket is far behind, and can be written as a run", async () => {
+    const first = ["P(1): draw", ...round];
+    expect(await barAfter(bakery, ...first)).toMatch(/^plain: Served is undecided/);
+    expect(await barAfter(bakery, ...first, ...round)).toBe(
+      "plain: You win if moves 8 to 13 repeat for ever, but the numbers are still too close. Play another round.",
+    );
+    const game = await play(bakery, [...first, ...round, ...round]);
+    expect((await standingOf(game)).text).toBe(
+      "✗ You broke Served for P(1): moves 14 to 19 repeat for ever, each round raises number by 2, and that is fair.",
+    );
+    const text = `${bakery.text}\n${await runOfGame(game)}`;
+    const stepper = await stepperOf(specOf(text));
+    expect((await stepper.follow("game1")).kind).toEqual("fits");
+  });
+
+  it("does not win if it is unfair, or if a number catches up", async () => {
+    const alone = round.slice(0, 3);
+    expect(await barAfter(bakery, "P(1): draw", ...alone, ...alone, ...alone, ...alone)).toMatch(
+      /^plain: No win if moves 11 to 13 repeat for ever: fairness demands a step of P\(3\)/,
+    );
+    const reader = specOf(`spec Reader  var written: int = 50  var read: int = 0
+      fair action Read { when read < written  read += 1 }  property Done: eventually read == written`);
+    expect(await barAfter(reader, ...Array(9).fill("Read"))).toMatch(/^plain: Done is undecided/);
   });
 });

@@ -12,6 +12,7 @@ import { formatOneLine } from "../../../src/report/explain-violation.js";
 import { joinWords, pluralize } from "../../../src/report/phrases.js";
 import { isSameDatum } from "../../../src/report/plain-data.js";
 import { sanitize } from "../../../src/report/printable-text.js";
+import { formatRises } from "../../../src/report/rising-loop.js";
 import { formatStep } from "../../../src/report/step.js";
 import { formatArguments, formatBindings, inLanguage } from "../../../src/report/values.js";
 import type { SpecInput, Walk } from "../../types.js";
@@ -137,7 +138,10 @@ function judgeLoop(
   walk: Walk,
   end?: "over" | "stop",
 ): Result | undefined {
-  const found = goals.find((each) => each.kind === "broken") ?? goals.find((each) => each.kind === "unfair");
+  const found =
+    goals.find((each) => each.kind === "broken") ??
+    goals.find((each) => each.kind === "narrow") ??
+    goals.find((each) => each.kind === "unfair");
   if (found === undefined) return undefined;
   const { since } = found;
   const { length } = walk.steps;
@@ -152,6 +156,8 @@ function judgeLoop(
   const moves = turns.length === 1 ? `move ${length} repeats` : `moves ${since + 1} to ${length} repeat`;
   const ends = { over: "nothing more can happen, so this state lasts for ever", stop: "you stop for ever" };
   const behaviour = end ? ends[end] : `${moves} for ever`;
+  if (found.kind === "narrow")
+    return { text: `You win if ${behaviour}, but the numbers are still too close. Play another round.`, tone: "" };
   if (found.kind === "unfair") {
     const owed = [...new Set(found.owed.map((name) => describeOwed(formatOneLine(name), turns)))];
     const demand = sanitize(joinWords(owed.slice(0, MAX_NAMED)));
@@ -168,7 +174,10 @@ function judgeLoop(
     return { text: "A step has an error here, so this decides no property. Take that step.", tone: "" };
   const twin = found.isFairByStates ? describeTwin(turns, since) : "";
   const win = { kind: end ? "stop" : "loop", claims, at: since } as const;
-  return { text: `${news}: ${behaviour}${end ? "" : ", and that is fair"}.${twin}`, tone: "bad", win };
+  const { rising } = found;
+  const leaves = rising?.leaves ? ` Later rounds may leave ${sanitize(joinWords(rising.leaves))}.` : "";
+  const fair = `${rising ? `, ${formatRises(rising)}` : ""}, and that is fair`;
+  return { text: `${news}: ${behaviour}${end ? "" : fair}.${twin}${leaves}`, tone: "bad", win };
 }
 
 /** Names the case of a `forall`: `for i = 2`, or `for P(2)` if the formula asks where `P(i)` is. */

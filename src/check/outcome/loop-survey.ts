@@ -18,15 +18,18 @@ export interface Cycle<S> {
   readonly states: readonly S[];
   /** The step out of each state. Empty if the behaviour stops. */
   readonly steps: readonly TraceStep[];
+  /** Where the last step leads: the first state, unless the loop rises. */
+  readonly end: S;
   readonly isDeadlock: boolean;
 }
 
-/** Returns the loop of a trace, or else its deadlock. `stateAt` gets an index into the trace. */
+/** Returns the loop of a trace, or else its deadlock. `stateAt` gets an index into the unrolled trace. */
 export function cycleOf<S>({ states, loop }: Trace, stateAt: (index: number) => S): Cycle<S> {
   const start = loop?.start ?? states.length - 1;
   const rows = states.slice(start);
   const steps = [...rows.slice(1).map(({ step }) => step), loop?.back].filter((step) => step !== undefined);
-  return { start, states: rows.map((_, at) => stateAt(start + at)), steps, isDeadlock: loop === undefined };
+  const end = stateAt(loop?.rising ? states.length : start);
+  return { start, states: rows.map((_, at) => stateAt(start + at)), steps, end, isDeadlock: loop === undefined };
 }
 
 /** What a process or action instance can do in the states of a loop. States are indices into the trace. */
@@ -115,7 +118,7 @@ export class LoopSurvey<S> {
     this.#semantics ??= engine.temporal();
     const { ofWalks } = this.#semantics;
     const groupsOf = groupFinder(this.#semantics, state);
-    const [taken, successor] = [cycle.steps[offset], present(cycle.states[(offset + 1) % cycle.states.length])];
+    const [taken, successor] = [cycle.steps[offset], cycle.states[offset + 1] ?? cycle.end];
     for (const [branch, { step, next }] of branches.entries()) {
       if (step.kind === "lose" || step.isCrash) continue;
       const actor = this.#actorIn(at, step);

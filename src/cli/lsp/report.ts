@@ -20,6 +20,7 @@ import { LEVELS, levelOf } from "../../report/remarks/levels.js";
 import type { Warning } from "../../report/remarks/of-warnings.js";
 import { remarksOf } from "../../report/remarks/remarks.js";
 import { shownCountsOf } from "../../report/remarks/renumbering.js";
+import { formatLoopNote } from "../../report/rising-loop.js";
 import { formatDuring, formatFaultMessage } from "../../report/runtime-errors.js";
 import { formatStateLines } from "../../report/state.js";
 import { describeChanges } from "../../report/state-changes.js";
@@ -189,7 +190,7 @@ class Report {
       const back =
         loop.back === undefined
           ? "stops here for ever"
-          : `${formatStep(asLabelStep(loop.back))}, back to ${loop.start}`;
+          : `${formatStep(asLabelStep(loop.back))}, ${loop.rising ? formatLoopNote(loop) : `back to ${loop.start}`}`;
       const last = loop.back ?? trace.states.at(-1)?.step;
       all.push(this.#related(this.#placeOf(last) ?? this.places.start, `↻  ${back}`));
     }

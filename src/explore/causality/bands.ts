@@ -6,6 +6,7 @@ import { formatProcess } from "../../report/algorithm-state.js";
 import { laneFinder } from "../../report/messages/space-time-diagram.js";
 import { hasForm, isSameDatum } from "../../report/plain-data.js";
 import { sanitize } from "../../report/printable-text.js";
+import { unrolled } from "../../report/rising-loop.js";
 import { isCompound } from "../../report/untyped-values.js";
 import { formatArguments, formatBrief, formatDatum } from "../../report/values.js";
 import { engineOf } from "../engine-of.js";
@@ -117,7 +118,8 @@ function splitShared(scene: Scene, cause: Cause): readonly Cause[] {
 }
 
 /** A text that never changes stands under the name of its column, and has no band. */
-function bandsOfShows({ trace, causality }: Scene, column: number, lines: readonly number[]): readonly Band[] {
+function bandsOfShows(scene: Scene, column: number, lines: readonly number[]): readonly Band[] {
+  const [trace, { causality }] = [unrolled(scene.trace), scene];
   const changing = lines.filter((line) => new Set(trace.states.map((_, at) => shownIn(trace, at, [line])[0])).size > 1);
   const own = causality.events.filter((event) => event.column === column && !event.isLoss);
   const reached = (state: number): number => (state < trace.states.length ? state : (trace.loop?.start ?? state - 1));

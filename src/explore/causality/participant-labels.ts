@@ -4,6 +4,7 @@ import type { ShowLine, Trace } from "../../engine/result.js";
 import type { SpaceTimeDiagram } from "../../report/messages/space-time-diagram.js";
 import { hasForm } from "../../report/plain-data.js";
 import { sanitize } from "../../report/printable-text.js";
+import { endOfLoop } from "../../report/rising-loop.js";
 import { formatDatum } from "../../report/values.js";
 import type { Causality } from "./causality.js";
 
@@ -21,7 +22,7 @@ export function withLabels(causality: Causality, { states, loop }: Trace, findCo
   const last = first.map(textOf);
   const columnLabels = lines.map((own) => own.flatMap((at) => (first[at]?.value !== false && last[at]) || []));
   const events = causality.events.map((event) => {
-    const shows = event.isLoss ? undefined : (states[event.state] ?? (loop && states[loop.start]))?.shows;
+    const shows = event.isLoss ? undefined : (states[event.state] ?? endOfLoop({ states, loop }))?.shows;
     const labels = (lines[event.column] ?? []).flatMap((at) => {
       const line = shows?.[at];
       const text = line && textOf(line);

@@ -5,6 +5,7 @@ import type { Trace, TraceStep, TraceVariable } from "../../engine/result.js";
 import type { ExecutedBranch } from "../../engine/step-code.js";
 import { hasForm, isSameDatum } from "../../report/plain-data.js";
 import { sanitize } from "../../report/printable-text.js";
+import { endOfLoop } from "../../report/rising-loop.js";
 import { formatSelector } from "../../report/steps/differences.js";
 import {
   isFromBuffer,
@@ -66,7 +67,7 @@ export function findSharedAccesses(
   return steps.map((step, at) => {
     const values = trace.states[at]?.values ?? [];
     state ??= engine.stateOf(values);
-    const next = trace.states[at + 1]?.values ?? (trace.loop && trace.states[trace.loop.start]?.values);
+    const next = (trace.states[at + 1] ?? endOfLoop(trace))?.values;
     const wanted = step && identityOf(step);
     const branches = (step ? code.branches(state, step) : []).filter((branch) => identityOf(branch.step) === wanted);
     // Each state follows from the one before it, so comparing the last one checks them all.

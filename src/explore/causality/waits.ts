@@ -13,6 +13,7 @@ import { laneFinder } from "../../report/messages/space-time-diagram.js";
 import { joinWords } from "../../report/phrases.js";
 import { groupBy, isSameDatum } from "../../report/plain-data.js";
 import { sanitize, truncate } from "../../report/printable-text.js";
+import { unrolled } from "../../report/rising-loop.js";
 import { isCompound } from "../../report/untyped-values.js";
 import { formatBrief, formatDatum } from "../../report/values.js";
 import { engineOf } from "../engine-of.js";
@@ -45,7 +46,8 @@ interface Clause extends Waiting {
  * before any gets a second one, and enabled steps come before blocked ones.
  */
 export function listWaiting(trace: Trace, model: Outline, failure: Failure): readonly Waiting[] | undefined {
-  const { loop, states } = trace;
+  const { loop } = trace;
+  const { states } = unrolled(trace);
   if (loop === undefined ? !endsInDeadlock(trace, model) : failure.violated === undefined) return undefined;
   const engine = engineOf(model);
   const stateAt = (at: number) => engine.stateOf(states[at]?.values ?? []);
@@ -68,7 +70,7 @@ export function listWaiting(trace: Trace, model: Outline, failure: Failure): rea
     });
   });
   const clauses = turns.sort((one, other) => one.rank - other.rank);
-  const avoided = (loop?.back && engine.temporal().avoidedBranches?.(cycle.states)) ?? [];
+  const avoided = (loop?.back && engine.temporal().avoidedBranches?.(cycle.states, cycle.end)) ?? [];
   const branches = avoided.flatMap((branch) => {
     const step = cycle.steps.find((each) => branch.name.startsWith(`${formatProcess(each)}.`));
     return step ? { step, participant: participantOf(step), text: `the branch ${describeAvoided(branch)}` } : [];

@@ -6,10 +6,10 @@ import type { Datum } from "../../engine/datum.js";
 import type { Engine } from "../../engine/engine.js";
 import type { Formula } from "../../engine/ltl.js";
 import type { Outline } from "../../engine/outline.js";
-import type { TraceStep } from "../../engine/result.js";
+import type { Rising, TraceStep } from "../../engine/result.js";
 import { type Conjunct, type Property, TooManyCases } from "../../engine/temporal.js";
 import { FaultAt, type Truth } from "../../engine/transition-system.js";
-import { engineFactoryOf } from "../../languages.js";
+import { engineFactoryOf, languageOf } from "../../languages.js";
 import { FALSE, type Kleene, type Lasso, TRUE, truthsAlong } from "../../liveness/lasso.js";
 import type { PredicateTable } from "../../liveness/product.js";
 import { isSameDatum } from "../../report/plain-data.js";
@@ -30,7 +30,10 @@ export type PropertyStanding =
       readonly since: number | undefined;
       readonly part: Conjunct;
       readonly isFairByStates?: boolean;
+      readonly rising?: Omit<Rising, "to"> | undefined;
     }
+  /** The moves would be a fair violation, but their numbers are too close to show that they can repeat for ever. */
+  | { readonly kind: "narrow"; readonly since: number }
   /** The behaviour violates the property, but fairness rules it out. */
   | { readonly kind: "unfair"; readonly since: number; readonly owed: readonly string[] }
   | { readonly kind: "holds"; readonly since: number }
@@ -45,7 +48,7 @@ const temporalEngines = new WeakMap<Outline, Map<string, Engine<unknown>>>();
 
 /**
  * Checks the properties among these claims on a walk from an initial state. With `isStopped`, its last state lasts for
- * ever. Otherwise it repeats since an earlier visit of that state.
+ * ever. Otherwise it repeats since an earlier visit of that state, or of one like it with lower numbers.
  */
 export function checkProperties(
   model: Outline,
@@ -121,7 +124,7 @@ class WalkedPath<S> {
     // Under assumed formulas, a bad prefix may have no fair continuation.
     const early = assumed.length === 0 ? conjuncts[truthsOn(this.#prefix()).indexOf(FALSE)] : undefined;
     if (early !== undefined) return { kind: "broken", since: undefined, part: early };
-    const standings = this.#lassos(isStopped).map((lasso): PropertyStanding => {
+    const standingOf = (lasso: Lasso): PropertyStanding => {
       const since = present(this.#changes[lasso.start]);
       const truths = truthsOn(lasso);
       if (truths.every((truth) => truth === TRUE)) return { kind: "holds", since };
@@ -135,9 +138,27 @@ class WalkedPath<S> {
       if (part === undefined || semantics.fairnessFault !== undefined) return { kind: "unchecked" };
       if (owed.length > 0) return { kind: "unfair", since, owed };
       return { kind: "broken", since, part, isFairByStates: assumed.length > 0 };
-    });
+    };
+    const rising = isStopped ? [] : this.#risingStandings(claim, standingOf);
+    const standings = [...this.#lassos(isStopped).map(standingOf), ...rising];
     const first = (kind: string) => standings.find((each) => each.kind === kind);
-    return first("broken") ?? first("unfair") ?? first("unchecked") ?? first("holds") ?? { kind: "open" };
+    const found = first("broken") ?? first("narrow") ?? first("unfair") ?? first("unchecked") ?? first("holds");
+    return found ?? { kind: "open" };
+  }
+
+  /** Reads the last state as each earlier one that has lower numbers, the shortest loop first. */
+  #risingStandings(claim: number, standingOf: (lasso: Lasso) => PropertyStanding): readonly PropertyStanding[] {
+    const { model } = this.#engine;
+    const rule = languageOf(model).bounding?.risingRule(model, [claim]);
+    const { states, steps } = this.#prefix();
+    return steps.toReversed().flatMap((start): PropertyStanding | [] => {
+      const since = present(this.#changes[start]);
+      if (!rule?.isRaised(this.#states[since], this.#states.at(-1))) return [];
+      const standing = standingOf({ states: states.slice(0, -1), steps, start });
+      const rising = rule.risingOf({ states: this.#states, start: since });
+      if (standing.kind !== "broken") return rising ? standing : [];
+      return rising ? { ...standing, rising } : { kind: "narrow", since };
+    });
   }
 
   #prefix(): Lasso {

@@ -5,6 +5,7 @@ import type { Failure } from "../../explore/failure.js";
 import { surveyOf } from "../../explore/survey.js";
 import { formatProcess } from "../../report/algorithm-state.js";
 import { SYSTEM } from "../../report/messages/space-time-diagram.js";
+import { unrolled } from "../../report/rising-loop.js";
 import { inLanguage } from "../../report/values.js";
 import type { Box, Size } from "../geometry.js";
 import type { Palette } from "../space-time/shapes.js";
@@ -75,7 +76,7 @@ function compose(trace: Trace, model: Outline, failure: Failure): Stage["scene"]
   // In a deadlock, each card says why it waits.
   const reason = failure.violated === "deadlock" ? "" : scene.ending.reason;
   const ending = { ...scene.ending, reason, steps: trace.loop?.back && steps.length > MAX_LOOP_TEXT ? brief : steps };
-  const memory = memoryOf(scene, trace, model, trace.loop?.back ?? failure.failing);
+  const memory = memoryOf(scene, unrolled(trace), model, trace.loop?.back ?? failure.failing);
   return {
     ...scene,
     cards: scene.cards.map((card) => ({ ...card, title: card.name })),

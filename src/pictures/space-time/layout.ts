@@ -1,9 +1,10 @@
+import type { Rise } from "../../engine/result.js";
 import type { Band } from "../../explore/causality/bands.js";
 import type { CausalArrow, Causality } from "../../explore/causality/causality.js";
 import type { Crash } from "../../report/messages/step-tags.js";
 import type { Phrase } from "../../report/steps/step-phrases.js";
 import { type Box, type Line, roundCorners } from "../geometry.js";
-import type { Text } from "../text.js";
+import { type Text, wrap } from "../text.js";
 import { findBreaks, type Stretch, withoutGaps } from "./lane-breaks.js";
 import { arrangeNarrow } from "./narrow-form.js";
 import type { Extent, Link, Node, Row } from "./parts.js";
@@ -49,6 +50,8 @@ export interface Story {
   readonly states?: number | undefined;
   /** Index of the state to which the last event returns. */
   readonly loop?: number | undefined;
+  /** Present if that event leads to a state like it, with higher numbers. */
+  readonly rises?: readonly Rise[] | undefined;
   /** True if the behaviour stays in its last state for ever. */
   readonly stays?: boolean | undefined;
   /** What goes wrong at the end: `IC2 is violated`. */
@@ -142,6 +145,8 @@ export interface Layout extends Omit<Arrangement, "headers"> {
   readonly columns: readonly PlacedColumn[];
   readonly bands: readonly PlacedBand[];
   readonly loop: Line | undefined;
+  /** On that arrow, if the loop rises: `+1`. */
+  readonly loopLabel: PlacedLabel | undefined;
   readonly isFailure: boolean;
 }
 
@@ -174,6 +179,7 @@ function complete(story: Story, { headers, ...arrangement }: Arrangement): Layou
       return withoutGaps(whole, breaks[column] ?? []).map((piece) => ({ ...piece, ...look }));
     }),
     loop: loopOf(story, rows),
+    loopLabel: loopLabelOf(story, rows),
     isFailure: story.failure !== undefined,
   };
 }
@@ -212,4 +218,13 @@ function loopOf({ loop, first = 0 }: Story, rows: readonly PlacedRow[]): Line | 
     { x: inner, y: to },
   ];
   return roundCorners(corners, 6);
+}
+
+/** The row has the amounts if there are several, or if the arrow has no room for one. */
+function loopLabelOf({ loop = 0, first = 0, rises }: Story, rows: readonly PlacedRow[]): PlacedLabel | undefined {
+  if (rises === undefined) return undefined;
+  const [rise, other] = rises;
+  const text = wrap([rise && !other && rise.by < 10 ? `+${rise.by}` : "+"], FACT, Infinity);
+  const y = ((rows.at(-1)?.y ?? 0) + (rows[Math.max(0, loop - first)]?.y ?? 0)) / 2;
+  return { text, box: { x: LOOP_WIDTH / 2 + 2, y, width: text.width, height: text.height } };
 }

@@ -1,3 +1,4 @@
+import { formatRises } from "../../report/rising-loop.js";
 import { type Flow, type Font, flow, type Run } from "../text.js";
 import type { Fact, Form, Story } from "./layout.js";
 
@@ -133,9 +134,9 @@ function faultLabelsOf({ causality: { columns, events }, bands = [] }: Story, ro
 
 /** Says how the trace ends, why the claim is false, and what each participant waits for. */
 function endingOf(story: Story): readonly (readonly Words[])[] {
-  const { causality, loop, stays, failure, reason = "" } = story;
+  const { causality, loop, rises, stays, failure, reason = "" } = story;
   const notes = [
-    loop === undefined ? "" : `back to state ${loop}, forever`,
+    loop === undefined ? "" : `${rises ? "like" : "back to"} state ${loop}, forever`,
     stays ? "stays here forever" : "",
     failure === undefined ? "" : `✗\u00a0${failure}`,
   ];
@@ -150,6 +151,7 @@ function endingOf(story: Story): readonly (readonly Words[])[] {
   );
   return [
     notes.map((text) => wordsOf(text, NOTE, failure === undefined ? "text" : "bad")),
+    ...(rises ? [[wordsOf(formatRises({ rises }), SENTENCE, "text")]] : []),
     [wordsOf(reason, SENTENCE, "bad")],
     ...waits,
   ];

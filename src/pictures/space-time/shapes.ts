@@ -67,10 +67,11 @@ export function drawHeader({ columns }: Layout, palette: Palette): readonly Shap
 
 /** Draws all that lies behind the arrows and the events. */
 export function drawLanes(layout: Layout, palette: Palette): readonly Shape[] {
-  const { columns, rows, height, bands, tags, loop, isFailure } = layout;
+  const { columns, rows, height, bands, tags, loop, loopLabel, isFailure } = layout;
   const [band, faultBand, highlight] = STRIPS[layout.form];
   const colour = isFailure ? palette.bad : palette.text;
   const back = loop && rows.length > 1 ? [stroke([loop], colour, 2), drawHead(loop, "filled", colour, palette)] : [];
+  const label = loopLabel ? centred(loopLabel.text, loopLabel.box, colour) : [];
   const strip = (x: number, width: number, fill: string, opacity: number, top = 0, bottom = height) =>
     drawBox({ x, y: (top + bottom) / 2, width, height: bottom - top }, { fill, "fill-opacity": opacity });
   return [
@@ -86,7 +87,7 @@ export function drawLanes(layout: Layout, palette: Palette): readonly Shape[] {
         : group("band", strip(x, band, colourOf(colour, palette), 0.2, top, bottom)),
     ),
     ...tags.map((tag) => group("tag", drawNode(tag, palette))),
-    ...(back.length === 0 ? [] : [group("loop", back)]),
+    ...(back.length === 0 ? [] : [group("loop", [...back, ...label])]),
   ];
 }
 

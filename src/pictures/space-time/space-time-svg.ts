@@ -71,6 +71,7 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
     refused: trace.states.map(({ refused }) => refused?.map(sanitize)),
     first,
     loop: loop?.back && first + loop.start,
+    rises: loop?.rising?.rises,
     stays: loop !== undefined && loop.back === undefined,
     failure: trace.arbitrary && options.violated ? `${options.violated} is not inductive` : formatFailure(options),
     reason: options.failing ? formatErrorReason(trace, model, options.failing) : why && formatReason(why, trace, model),

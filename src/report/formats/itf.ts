@@ -4,6 +4,7 @@ import type { Trace, TraceState } from "../../engine/result.js";
 import { withoutInternal } from "../../engine/scopes.js";
 import { componentsOf, type Type } from "../../engine/types.js";
 import { hasForm } from "../plain-data.js";
+import { unrolled } from "../rising-loop.js";
 import { formatCalls, formatHiddenAccesses, formatStep } from "../step.js";
 import type { TitledTrace } from "../titled-traces.js";
 import { entriesOf } from "../untyped-values.js";
@@ -25,7 +26,8 @@ export const UNIT = { tag: "UNIT" };
  * @param file the path of the spec
  */
 export function formatItf(titled: TitledTrace, file: string): string {
-  const whole = titled.trace;
+  // A `loop` of this format needs equal states.
+  const whole = unrolled(titled.trace);
   const shown = whole.states.map((state) => ({ ...state, values: withoutInternal(state.values, whole) }));
   const trace = { ...whole, variables: withoutInternal(whole.variables, whole), states: shown };
   const { meta, names, forms } = itfHead({ ...titled, trace }, file);

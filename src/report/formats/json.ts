@@ -9,7 +9,9 @@ import type {
   ClaimResult,
   EngineUsed,
   FaultResult,
+  Loop,
   OtherChoice,
+  Rising,
   StateChoices,
   Trace,
   TraceState,
@@ -126,9 +128,20 @@ interface AlternativeJson extends Omit<OtherChoice, "values"> {
   readonly values: Values | undefined;
 }
 
-export interface TraceJson extends Omit<Trace, "language" | "states" | "variables"> {
+export interface TraceJson extends Omit<Trace, "language" | "states" | "loop" | "variables"> {
   readonly variables: readonly Omit<TraceVariable, "type" | "keyName" | "lanes" | "isStack" | "procedure">[];
   readonly states: readonly StateJson[];
+  readonly loop?: LoopJson | undefined;
+}
+
+interface LoopJson extends Omit<Loop, "rising"> {
+  /** Present if `back` leads to a state like `start`, with higher numbers. */
+  readonly rising?: RisingJson | undefined;
+}
+
+interface RisingJson extends Omit<Rising, "to"> {
+  /** The state to which `back` leads. */
+  readonly to: StateJson;
 }
 
 interface StateJson extends Omit<TraceState, "values"> {
@@ -252,6 +265,8 @@ function toChoicesJson({ states, ...choices }: Choices, trace: Trace): ChoicesJs
 }
 
 export function toTraceJson({ language: _, ...trace }: Trace): TraceJson {
+  const { loop } = trace;
+  const toState = (state: TraceState): StateJson => ({ ...state, values: toValues(trace, state.values) });
   return {
     ...trace,
     variables: withoutInternal(trace.variables, trace).map(({ name, role, process, scope }) => ({
@@ -260,7 +275,8 @@ export function toTraceJson({ language: _, ...trace }: Trace): TraceJson {
       process,
       ...(scope && { scope }),
     })),
-    states: trace.states.map((state) => ({ ...state, values: toValues(trace, state.values) })),
+    states: trace.states.map(toState),
+    loop: loop && { ...loop, rising: loop.rising && { ...loop.rising, to: toState(loop.rising.to) } },
   };
 }
 

@@ -6,6 +6,7 @@ import { type Arrow, drawSpaceTime, type SpaceTimeDiagram } from "../messages/sp
 import { tagsOf } from "../messages/step-tags.js";
 import { groupDigits, pluralize } from "../phrases.js";
 import { sanitize, truncate } from "../printable-text.js";
+import { describeRising } from "../rising-loop.js";
 import { formatStep } from "../step.js";
 import { type LazyAccounts, lazyAccountsOf, type StepAccount } from "../steps/step-account.js";
 import { rowPhrasesOf } from "../steps/step-phrases.js";
@@ -73,7 +74,7 @@ function drawSteps(
   if (isLoop) lines.push("end");
   else lines.push(...formatInTransitLines(inTransit, idOf));
   if (loop !== undefined && !isLoop) lines.push({ note: `stays in state ${trace.states.length - 1} for ever` });
-  lines.push(...[title, ...notes].map((note) => ({ note })));
+  lines.push(...[...describeRising(trace), title, ...notes].map((note) => ({ note })));
   if (history !== undefined) lines.push({ note: explainHistory(history, "the calls") });
   if (present.size === 0) present.add(0);
   const ids = [...present].sort((left, right) => left - right);

@@ -1,6 +1,6 @@
 import { sanitize } from "../printable-text.js";
 import { formatChoices, formatStep, withCalls } from "../step.js";
-import { formatLoopNote, formatShown, type TraceTable } from "../trace-table.js";
+import { formatShown, type TraceTable } from "../trace-table.js";
 
 /** Formats a table as CSV, with whole values and states numbered from 0. The last row has the title in its note. */
 export function formatCsv({ title, rows, groups }: TraceTable): string {
@@ -9,14 +9,12 @@ export function formatCsv({ title, rows, groups }: TraceTable): string {
   const own = ["state", "step", ...(hasSentences ? ["says"] : [])];
   // A reader that finds cells by their heading needs distinct ones.
   const names = columns.map(({ name }) => (own.includes(name) || name === "note" ? `(${name})` : name));
-  const body = rows.map(({ kind, state, step, text, note }, at) => [
+  const body = rows.map(({ state, step, text, note }, at) => [
     state === undefined ? "" : String(state),
     step === undefined ? text : withCalls(formatStep(step) + formatChoices(step), step),
     ...(hasSentences ? [step?.says ?? ""] : []),
     ...columns.map(({ values }) => (state === undefined ? "" : formatShown(values[state] ?? null))),
-    [kind === "loop" ? formatLoopNote(state ?? 0) : note, at === rows.length - 1 ? title : ""]
-      .filter(Boolean)
-      .join(": "),
+    [note, at === rows.length - 1 ? title : ""].filter(Boolean).join(": "),
   ]);
   return [[...own, ...names, "note"], ...body].map(formatCsvRow).join("");
 }

@@ -3,6 +3,7 @@ import { actorKeyOf, asLabelStep } from "../../engine/label-step.js";
 import type { Receiver } from "../../engine/lanes.js";
 import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
 import { groupBy, hasForm } from "../plain-data.js";
+import { endOfLoop } from "../rising-loop.js";
 import { partsOf } from "../state.js";
 import { formatMailbox } from "../step.js";
 import { keysOf } from "../untyped-values.js";
@@ -156,7 +157,8 @@ function mergeMailboxes({ participants, steps, unreceived, inTransit, ...rest }:
 
 /** Returns the steps, each with the index of the state after it. */
 function listMoves({ states, loop }: Trace, failing: TraceStep | undefined) {
-  const last = { step: loop?.back ?? failing, values: (loop?.back ? states[loop.start] : states.at(-1))?.values ?? [] };
+  const end = loop?.back ? endOfLoop({ states, loop }) : states.at(-1);
+  const last = { step: loop?.back ?? failing, values: end?.values ?? [] };
   return [...states, last].flatMap(({ step, values }, state) =>
     step === undefined
       ? []

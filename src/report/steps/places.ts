@@ -4,6 +4,7 @@ import { shownName } from "../../engine/scopes.js";
 import type { StepAccess } from "../../engine/trace-step.js";
 import { hasForm, isEqual } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
+import { endOfLoop } from "../rising-loop.js";
 import { isSparseMap } from "../sparse-maps.js";
 import { partsOf } from "../state.js";
 import { entriesOf } from "../untyped-values.js";
@@ -81,6 +82,6 @@ export function accessesOf({ variables }: Trace, { accesses = [] }: TraceStep) {
 
 /** Returns the values before and after the step with this index in a diagram. A failing step has none after it. */
 export function valuesAround({ states, loop }: Trace, state: number) {
-  const next = states[state] ?? (loop?.back && states[loop.start]);
+  const next = states[state] ?? (loop?.back && endOfLoop({ states, loop }));
   return [states[state - 1]?.values ?? [], next?.values] as const;
 }

@@ -256,7 +256,7 @@ describe("a trace under `memory`", () => {
     const { stepper, trace } = walk(spec, ...reads);
     const json = toTraceJson(trace);
     const states = json.states.map((state) => ({ ...state, values: Object.values(state.values) }));
-    expect(completeTrace({ ...json, states }, stepper)).toEqual(trace);
+    expect(completeTrace({ ...json, states, loop: undefined }, stepper)).toEqual(trace);
   });
 
   it("is replayed with the same reads after an edit", () => {

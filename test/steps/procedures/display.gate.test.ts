@@ -141,7 +141,7 @@ describe("a run with nested calls, a loop and a crash", () => {
     expect(replay(stepper, trace)?.steps).toEqual(steps);
     const json = toTraceJson(trace);
     const states = json.states.map((state) => ({ ...state, values: Object.values(state.values) }));
-    expect(completeTrace({ ...json, states }, stepper)).toEqual(trace);
+    expect(completeTrace({ ...json, states, loop: undefined }, stepper)).toEqual(trace);
   });
 });
 

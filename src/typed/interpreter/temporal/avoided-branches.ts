@@ -21,6 +21,7 @@ interface Candidate {
  */
 export function findAvoidedBranches(
   loop: readonly State[],
+  end: State,
   program: Program,
   mayBeFair: readonly boolean[],
 ): readonly AvoidedBranch[] {
@@ -37,7 +38,7 @@ export function findAvoidedBranches(
         if (!mayBeFair[transition] || next.equals(state)) return true;
         for (const candidate of candidatesOn(after, present(sources[transition]).stepper)) {
           cached(enabled, candidate.name, () => ({ ...candidate, states: new Set<State>() })).states.add(state);
-          if (next.equals(present(loop[(at + 1) % loop.length]))) taken.add(candidate.name);
+          if (next.equals(loop[at + 1] ?? end)) taken.add(candidate.name);
         }
         return true;
       },
@@ -57,6 +58,7 @@ export function findAvoidedBranches(
 /** See `Loop.idleWithoutFairness`. Finds none if that takes too much work. */
 export function findIdleWithoutFairness(
   loop: readonly State[],
+  end: State,
   program: Program,
   mayBeFair: readonly boolean[],
 ): readonly string[] {
@@ -71,7 +73,7 @@ export function findIdleWithoutFairness(
       end: (after) => {
         const next = new State(after.values, state);
         if (next.equals(state)) return true;
-        isIdle = !next.equals(present(loop[(at + 1) % loop.length]));
+        isIdle = !next.equals(loop[at + 1] ?? end);
         return isIdle;
       },
     });

@@ -90,12 +90,12 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
     });
   }
 
-  avoidedBranches(loop: readonly State[]): readonly AvoidedBranch[] {
-    return findAvoidedBranches(loop, this.#system.program, this.#mayBeFair);
+  avoidedBranches(loop: readonly State[], end: State): readonly AvoidedBranch[] {
+    return findAvoidedBranches(loop, end, this.#system.program, this.#mayBeFair);
   }
 
-  idleWithoutFairness(loop: readonly State[]): readonly string[] {
-    return findIdleWithoutFairness(loop, this.#system.program, this.#mayBeFair);
+  idleWithoutFairness(loop: readonly State[], end: State): readonly string[] {
+    return findIdleWithoutFairness(loop, end, this.#system.program, this.#mayBeFair);
   }
 
   stepInvariant(claim: number, before: State, after: State): Truth {
