@@ -194,6 +194,7 @@ export class Agenda {
     this.#finds.push(withFinder(find, finder));
     this.#finds.sort((one, other) => shortestFailureIn(one) - shortestFailureIn(other));
     this.facts.hasFailure = true;
+    this.facts.isEndless ||= find.claims.some(({ trace }) => trace?.loop?.rising && !trace.loop.rising.leaves);
   }
 
   /** Returns the result of the whole check, and reports its profile. */

@@ -18,6 +18,7 @@ import { RarityTask } from "./rarity/task.js";
 import { Attempts } from "./renumbering/attempts.js";
 import { withRenumbering } from "./renumbering/check-renumbered.js";
 import { renumber } from "./renumbering/task.js";
+import { RisingLooks } from "./rising-looks.js";
 import { RandomRuns, RUNS } from "./runs/random-runs.js";
 import { watchGrowth } from "./runs/watch-growth.js";
 import type { Row, Task } from "./task.js";
@@ -34,7 +35,15 @@ const EVENTS = "the search by events";
 const RARITY = "the search by rarity";
 const LADDER = "the ladder of bounds";
 
-function listTasks(agenda: Agenda, first: Task, attempts: Attempts, runs: RandomRuns, rarity: Task): readonly Row[] {
+/** The tasks that the check also needs after their turns. */
+interface Lasting {
+  readonly first: Task;
+  readonly runs: RandomRuns;
+  readonly rarity: Task;
+  readonly looks: Task;
+}
+
+function listTasks(agenda: Agenda, attempts: Attempts, { first, runs, rarity, looks }: Lasting): readonly Row[] {
   return [
     { name: "the first search", task: first, role: "first" },
     { name: "watching what grows", task: watchGrowth(agenda, runs), role: "watching" },
@@ -45,6 +54,7 @@ function listTasks(agenda: Agenda, first: Task, attempts: Attempts, runs: Random
     { name: EVENTS, task: searchByEvents(agenda), role: "finding" },
     { name: LADDER, task: climbLadder(agenda), role: "finding" },
     { name: RENUMBERING, task: renumber(attempts), role: "proving" },
+    { name: HANGS, task: looks, role: "watching" },
     { name: "seeking an end", task: endAtFailure(agenda), role: "watching" },
     { name: "seeking an end", task: endAtAnswer(agenda, attempts), role: "watching" },
   ];
@@ -68,10 +78,11 @@ export async function check(model: Outline, given: InternalOptions = {}): Promis
   const attempts = new Attempts(model, options, clock);
   const runs = new RandomRuns(agenda);
   const rarity = new RarityTask(agenda);
+  const looks = new RisingLooks(agenda, attempts.lassos);
   const ofFirst = optionsOfFirst(model, options);
   // `searchClaims` is a generator: it starts with the first turn in `agenda.run`.
   const first = new FirstSearch(agenda, searchClaims(model, { stepsPerTurn: "rising", ...ofFirst }));
-  const searched = await agenda.run(listTasks(agenda, first, attempts, runs, rarity));
+  const searched = await agenda.run(listTasks(agenda, attempts, { first, runs, rarity, looks }));
   await agenda.prepareReport(searched);
 
   // The further searches amend that result, one after the other.
@@ -79,6 +90,7 @@ export async function check(model: Outline, given: InternalOptions = {}): Promis
     ? await agenda.time("testing what a verdict rests on", () => examineVerdicts(searched, model, ofFirst, clock))
     : searched;
   const renumbered = await agenda.time(RENUMBERING, () => withRenumbering(doubted, attempts));
+  await agenda.time(HANGS, () => looks.lookPastConstraints(renumbered));
   const pastDeadlock = await agenda.time("searching past a deadlock", () =>
     decideAfterDeadlock(renumbered, model, options, clock),
   );

@@ -7,13 +7,13 @@ import type { InPause, PausedSearch, SearchSize } from "../../check/running/paus
 import { asUnsupported } from "../../engine/abi/unsupported.js";
 import type { Stage, StampVariant } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
-import type { CheckResult } from "../../engine/result.js";
+import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { listRows, type Renumbered, Trial } from "./trial.js";
 
 type RealSearch = SearchSize & Pick<PausedSearch, "log">;
 
 /** What one attempt may do. */
-type Allowance = Pick<Stage, "budget" | "effort" | "isProofLast"> &
+export type Allowance = Pick<Stage, "budget" | "effort" | "isProofLast"> &
   Pick<InternalOptions, "continue" | "seconds" | "signal" | "stepsPerTurn"> & { readonly inPause?: InPause };
 
 /** For each state of a budget. A deep and narrow search has a collection or another number that grows. */
@@ -32,6 +32,8 @@ export class Attempts {
   isFar = false;
   /** True once all variants are made for a report. */
   isExamined = false;
+  /** The properties that a loop violates in a variant. The search for hangs removes each, and follows it. */
+  readonly lassos = new Set<ClaimResult>();
   #trials: readonly Trial[] | undefined;
 
   constructor(
@@ -69,6 +71,15 @@ export class Attempts {
     return { ...finer, found };
   }
 
+  /** The shortest lasso of the last attempt may let a number catch up for ever, and hide a real one. */
+  async seekExactLassos(trial: Trial, size: SearchSize, allowance: Allowance): Promise<void> {
+    const { last } = trial;
+    if (!this.options.maySeekBugs || !last?.found.claims.some(({ trace }) => trace?.loop)) return;
+    const model = last.variant.withoutGuesses?.();
+    const unlogged = { engine: size.engine, counts: size.counts };
+    if (model) await this.#search(trial, { ...last.variant, model }, unlogged, { ...allowance, continue: true });
+  }
+
   async #search(
     trial: Trial,
     variant: StampVariant | undefined,
@@ -103,6 +114,7 @@ export class Attempts {
       const logged = `${isFiner ? "finer " : ""}${name} within ${budget}`;
       const found = await (size.log?.runInPause(logged, search, own.seconds) ?? search());
       if (!found.exact) options.collectGarbage?.();
+      for (const claim of found.claims) if (claim.trace?.loop) this.lassos.add(claim);
       const growing = isProofLast && !isComplete(found) ? undefined : variant.proveEndless(effort);
       return growing && { name, budget, variant, found, growing };
     } catch (error) {

@@ -133,8 +133,12 @@ function outcomeOf({ cut }: CheckResult, attempts: Attempts, isRunning: boolean)
   if (option !== undefined) return { outcome: "switched off", option };
   const found = last?.finer ?? last?.found;
   const states = found?.counts.states;
-  if (found?.status === "fails")
-    return { outcome: "failed", claims: found.claims.flatMap(({ name, status }) => (status === "fails" ? name : [])) };
+  if (found?.status === "fails") {
+    const failed = found.claims.filter(({ status }) => status === "fails");
+    const isSought = attempts.options.maySeekBugs && found.faults.length === 0;
+    const hasOnlyLoops = isSought && failed.every(({ trace }) => trace?.loop);
+    return { outcome: "failed", claims: failed.map(({ name }) => name), ...(hasOnlyLoops && { hasOnlyLoops }) };
+  }
   const cutting = model.constraints.find(({ name }) => found?.constraints.some((each) => each.name === name));
   if (cutting) return refusedAt(cutting.span, "this bound cuts off states", attempts);
   if (found?.constraints.length || found?.cut?.kind === "memory") return { outcome: "too large", states };

@@ -3,7 +3,7 @@ import type { Stage } from "../../engine/language.js";
 import type { CheckResult } from "../../engine/result.js";
 import type { Task, Turn } from "../task.js";
 import { COSTS, SHORT, TURN, WEIGHTS, workOf } from "../work.js";
-import { type Attempts, isComplete } from "./attempts.js";
+import { type Allowance, type Attempts, isComplete } from "./attempts.js";
 import { leavesOpen } from "./join.js";
 import { prepareRecord, switchOf, withAttempt } from "./record.js";
 import {
@@ -39,9 +39,14 @@ export function renumber(attempts: Attempts): Task {
       turn.facts.isEndless ||= listFilling(trial.made).length > 0;
       // A proof that succeeds seldom needs all of a large effort.
       if (isTried) await turn.spend(COSTS.proof * Math.min(stage.effort, 1));
-      if (isTried && !turn.signal.aborted && needsSearch(trial, stage)) await attempt(trial, stage, attempts, turn);
+      const isSearched = isTried && !turn.signal.aborted && needsSearch(trial, stage);
+      if (isSearched) await attempt(trial, stage, attempts, turn);
       const result = isTried ? await conclude(trial, stage, attempts, turn) : undefined;
       if (result !== undefined) return result;
+      if (isSearched && !turn.facts.hasFailure && !turn.signal.aborted) {
+        await attempts.seekExactLassos(trial, turn.first, allowanceOf(trial, stage, attempts, turn));
+        turn.facts.isDeciding = false;
+      }
     }
     return undefined;
   };
@@ -52,7 +57,7 @@ export function renumber(attempts: Attempts): Task {
   };
 }
 
-async function attempt(trial: Trial, stage: Stage, attempts: Attempts, turn: Turn): Promise<void> {
+function allowanceOf(trial: Trial, stage: Stage, attempts: Attempts, turn: Turn): Allowance {
   const { early, late, maxQueued = MAX_QUEUED_SHARE, ...limits } = stage;
   const { options, clock } = attempts;
   const { facts, signal } = turn;
@@ -71,8 +76,12 @@ async function attempt(trial: Trial, stage: Stage, attempts: Attempts, turn: Tur
   // A checkpoint has no states of a variant. So in a resumed check with a time limit, an attempt may take all of it.
   const isSlice = options.from !== undefined && options.seconds !== undefined;
   const inTurns = isSlice ? {} : { inPause: takeTurns, stepsPerTurn: TURN / weight };
-  const own = { ...limits, ...inTurns, signal, continue: options.continue, seconds: clock.secondsLeft() };
-  trial.last = await attempts.searchVariant(trial, turn.first, own);
+  return { ...limits, ...inTurns, signal, continue: options.continue, seconds: clock.secondsLeft() };
+}
+
+async function attempt(trial: Trial, stage: Stage, attempts: Attempts, turn: Turn): Promise<void> {
+  const { facts, signal } = turn;
+  trial.last = await attempts.searchVariant(trial, turn.first, allowanceOf(trial, stage, attempts, turn));
   facts.isDeciding = false;
   if (trial.last === undefined) return;
   const { cut } = trial.last.finer ?? trial.last.found;

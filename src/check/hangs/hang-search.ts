@@ -11,8 +11,9 @@ import { selectClaims } from "../select-claims.js";
 import { withAlwaysInvariants } from "../simulation/properties.js";
 import { Grace } from "../simulation/shortening/grace.js";
 import { finish } from "../simulation/simulate.js";
-import { CompiledLoops, type RunLimits } from "./compiled-loops.js";
+import { CompiledLoops } from "./compiled-loops.js";
 import { HangJudge } from "./judge.js";
+import { RisingLoops, type RisingOptions } from "./rising-loops.js";
 import { shortenHang } from "./shorten-hang.js";
 
 /*
@@ -26,7 +27,9 @@ import { shortenHang } from "./shorten-hang.js";
 /** A source that has nothing to try is asked again after the others have done this much work. */
 const PAUSE = 250_000;
 
-export interface HangOptions extends RunLimits {
+export interface HangOptions extends RisingOptions {
+  /** True to take no runs with fair tails. */
+  readonly isRisingOnly?: boolean | undefined;
   readonly signal?: Signal | undefined;
   /** Called before a hang is described. */
   readonly onFailure?: ((untraced: Failures) => void) | undefined;
@@ -71,7 +74,9 @@ export class HangSearch {
   }
 
   #listSources(): readonly LoopSource<unknown>[] {
-    return [this.runs];
+    const rising = new RisingLoops(this.#judge, () => this.claims, this.options);
+    if (this.options.isRisingOnly) return [rising];
+    return this.claims.some((claim) => this.#judge.ruleOf(claim)) ? [rising, this.runs] : [this.runs];
   }
 
   /** In the unit of agenda/work.ts. */
@@ -119,7 +124,7 @@ export class HangSearch {
   async #describe({ source, claim, loop }: Candidate, grace: Grace): Promise<Failures | undefined> {
     const [judge, graph] = [this.#judge, this.runs.lendGraph()];
     const short = graph ? await finish(shortenHang(loop, claim, { graph, source, grace })) : loop;
-    const hang = [short, loop].find((each) => judge.refutes(claim, each) && judge.isRun(each));
+    const hang = [short, loop].find((each) => judge.refutes(claim, each) && judge.isRun(claim, each));
     if (hang === undefined) return undefined;
     const failures = await finish(judge.describe(claim, hang));
     this.claims = this.claims.filter((each) => each !== claim);

@@ -2,10 +2,12 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
 import type { Engine } from "../../engine/engine.js";
-import type { RealLoop } from "../../engine/language/loops.js";
+import type { RealLoop, RisingRule } from "../../engine/language/loops.js";
+import type { Rising } from "../../engine/result.js";
 import { type Atom, type Property, type TemporalSemantics, TooManyCases } from "../../engine/temporal.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
 import { EvaluationFault, type Truth, visitBranches } from "../../engine/transition-system.js";
+import { languageOf } from "../../languages.js";
 import { StutteringReceptions } from "../../liveness/fair-loss.js";
 import { stateAtomsIn } from "../../liveness/formula-groups.js";
 import { FALSE, type Lasso, TRUE } from "../../liveness/lasso.js";
@@ -24,7 +26,7 @@ import { type AtomTruth, lassoOf, truthAfterAnyPrefix, truthOn, violatedOn } fro
  * Decides whether a loop is a hang: with the reference interpreter, by the definitions, and without an automaton. It
  * trusts nothing that a search has guessed. See docs/internals/hangs.md.
  *
- *   if (judge.refutes(claim, loop) && judge.isRun(loop)) report(yield* judge.describe(claim, loop));
+ *   if (judge.refutes(claim, loop) && judge.isRun(claim, loop)) report(yield* judge.describe(claim, loop));
  */
 
 /** The work of a step, of a predicate, or of reading a state. */
@@ -129,11 +131,21 @@ export class HangJudge<S> {
     );
   }
 
-  /** True if it begins in an initial state, takes steps of the spec, keeps to the constraints, and closes. */
-  isRun({ states, start }: RealLoop<S>): boolean {
-    const isClosed = this.equals(present(states[start]), present(states.at(-1)));
-    const isStep = (state: S, at: number): boolean => this.#leadsTo(states[at - 1], state);
-    return isClosed && states.every(isStep) && states.slice(start).every((state) => !this.hasFault(state));
+  /** True if it begins in an initial state, takes steps of the spec, keeps to the constraints, and closes or rises. */
+  isRun(claim: number, loop: RealLoop<S>): boolean {
+    const { states, start } = loop;
+    const rising = this.#risingOf(claim, loop);
+    if (rising === undefined && !this.#isClosed(loop)) return false;
+    const { system, model } = this.engine;
+    const all = Array.from({ length: system.constraints }, (_, at) => at);
+    const kept = all.filter((at) => !rising?.leaves?.includes(present(model.constraints[at]).name));
+    const isStep = (state: S, at: number): boolean => this.#leadsTo(states[at - 1], state, kept);
+    return states.every(isStep) && states.slice(start).every((state) => !this.hasFault(state));
+  }
+
+  ruleOf(claim: number): RisingRule<S> | undefined {
+    const { model } = this.engine;
+    return languageOf(model).bounding?.risingRule(model, [claim]) as RisingRule<S> | undefined;
   }
 
   /** A branch that ends in an error might be one that fairness demands. */
@@ -154,7 +166,9 @@ export class HangJudge<S> {
     const { graph, lasso } = present(this.#graphOf(loop));
     const conjunct = present(violatedOn(loop, this.propertyOf(claim), this.truthsOf(claim)));
     const predicates = new InterpretedPredicates(semantics, graph);
-    const found = yield* checkProperty(claim, engine, semantics, graph, predicates, { conjunct, lasso });
+    const raised = this.#risingOf(claim, loop);
+    const rising = raised && { raised, end: present(loop.states.at(-1)) };
+    const found = yield* checkProperty(claim, engine, semantics, graph, predicates, { conjunct, lasso, rising });
     const outline = claimOf(claim, engine.model);
     if ("fault" in found)
       return {
@@ -164,14 +178,21 @@ export class HangJudge<S> {
     return { claims: "status" in found ? [withFairness(claimResult(outline, found), engine)] : [], faults: [] };
   }
 
+  #isClosed({ states, start }: RealLoop<S>): boolean {
+    return this.equals(present(states[start]), present(states.at(-1)));
+  }
+
+  #risingOf(claim: number, loop: RealLoop<S>): Omit<Rising, "to"> | undefined {
+    return this.#isClosed(loop) ? undefined : this.ruleOf(claim)?.risingOf(loop);
+  }
+
   #knownOf(state: S): Known<S> {
     return cached(this.#known, state as object, () => ({ truths: new Map() }));
   }
 
   /** Asks the constraints about the successor itself, because an action constraint marks that. */
-  #leadsTo(before: S | undefined, state: S): boolean {
+  #leadsTo(before: S | undefined, state: S, constraints: readonly number[]): boolean {
     const { system } = this.engine;
-    const constraints = Array.from({ length: system.constraints }, (_, at) => at);
     let isFound = false;
     visitBranches(system, before, (next) => {
       this.work += EVALUATION;

@@ -192,7 +192,7 @@ test.each([
   ["a state outside the constraint", [0, 1, 2, 3], 3, false],
 ])("the judge takes a run again: %s", (_, numbers, start, isRun) => {
   const engine = engineOf(`spec S  var x: 0..3 = 0  constraint C: x < 3
-    action Up { when x < 3  x += 1 }  action Back { when x == 2  x := 1 }`);
+    action Up { when x < 3  x += 1 }  action Back { when x == 2  x := 1 }  property P: eventually x == 3`);
   const states = numbers.map((number) => present(engine.stateOf([number])));
-  expect(new HangJudge(engine).isRun({ states, start })).toBe(isRun);
+  expect(new HangJudge(engine).isRun(0, { states, start })).toBe(isRun);
 });

@@ -1,0 +1,32 @@
+import { expect, it } from "vitest";
+import { check } from "../../../../src/agenda/check.js";
+import { present } from "../../../../src/base/present.js";
+import { compileSpec } from "../../../support/models.js";
+import { FOLDER, hangNamed, requireRising, seekHang } from "./support.js";
+
+it.each([
+  ["clock_hides_hang", 1, [{ variables: ["now"], by: 1 }]],
+  ["primary_by_mod", 3, [{ variables: ["view"], by: 3 }]],
+  [
+    "two_rates",
+    1,
+    [
+      { variables: ["produced"], by: 2 },
+      { variables: ["consumed"], by: 1 },
+    ],
+  ],
+])("finds the shortest loop of %s", async (name, length, rises) => {
+  const model = hangNamed(name);
+  expect(requireRising(model, await seekHang(model, 1))).toMatchObject({ length, rises });
+});
+
+it("finds no loop in which a number catches up", async () => {
+  expect(await seekHang(present(compileSpec(`${FOLDER}/traps/hare.steps`).model), 1)).toBeUndefined();
+});
+
+it("lets later rounds leave a constraint on the rising number, after a finite search", async () => {
+  const model = hangNamed("clock_hides_hang", "constraint Early: now <= 4");
+  const { claims, exact } = await check(model, { maySeekBugs: true });
+  expect(exact).toBe(true);
+  expect(requireRising(model, claims[1]).leaves).toEqual(["Early"]);
+});
