@@ -80,7 +80,7 @@ describe.skipIf(chromium === undefined)("space-time diagrams in a browser", () =
     return page;
   }
 
-  const searched = specsIn("specs").filter((file) => file !== WITH_DEEP_BUGS);
+  const searched = specsIn("specs").filter((file) => !WITH_DEEP_BUGS.includes(file));
   const failing = modelsOf(searched.filter((file) => /\b(fails|deadlock)\b/.test(textOf(file)))).flatMap(
     ({ file, name }) => {
       const { model } = compileSpec(file, name);

@@ -21,7 +21,7 @@ it("each model of specs/ keeps its result", async () => {
 async function rows(): Promise<string[]> {
   const folders = (path: string): number => path.split("/").length;
   const specs = projectFiles()
-    .filter((path) => /^specs\/.*\.steps$/.test(path) && path !== WITH_DEEP_BUGS)
+    .filter((path) => /^specs\/.*\.steps$/.test(path) && !WITH_DEEP_BUGS.includes(path))
     .sort((a, b) => folders(a) - folders(b) || (a < b ? -1 : 1));
   const found: string[] = [];
   for (const file of specs) {

@@ -6,8 +6,8 @@ import { type CheckResult, check, compareExpectations, type ExpectationOutcome }
 import { type Compilation, createCompiler } from "../../src/steps/compile.js";
 import { root } from "./command.js";
 
-/** Its failures are too deep for a search of all states. test/project/large-specs.slow.test.ts finds them. */
-export const WITH_DEEP_BUGS = "specs/raft.steps";
+/** No search of all states reaches their failures. test/project/large-specs.slow.test.ts finds them. */
+export const WITH_DEEP_BUGS = ["specs/raft.steps", "specs/paxos_duel.steps"];
 
 /** The specs in a folder of the project, as paths from the project's folder. Those in parts have tests of their own. */
 export function specsIn(folder: string): string[] {
