@@ -31,6 +31,8 @@ export class HuntAccount implements RoundListener {
   #sample: { readonly model: Outline; readonly values: readonly Datum[] }[] = [];
   #offers = 0;
   #stride = 1;
+  /** Once this is true, no action needs the sample. */
+  #isAllTaken = false;
 
   constructor(transitions: readonly Transition[]) {
     this.#transitions = transitions;
@@ -62,7 +64,9 @@ export class HuntAccount implements RoundListener {
 
   /** May keep a state. `model` can have a monitor, and has the same transitions. */
   offer(model: Outline, decode: () => readonly Datum[]): void {
-    if (this.#offers++ % this.#stride > 0 || this.#sample.push({ model, values: decode() }) < SAMPLE.states) return;
+    if (this.#offers++ % this.#stride > 0 || this.#isAllTaken) return;
+    this.#isAllTaken = this.#transitions.every((_, at) => this.#counts.of(at).steps > 0);
+    if (this.#sample.push({ model, values: decode() }) < SAMPLE.states) return;
     this.#sample = this.#sample.filter((_, at) => at % 2 === 0);
     this.#stride *= 2;
   }
