@@ -1,6 +1,6 @@
 // Measures when a hunt finds the hangs of models/hangs/bugs.tsv: `node bench/hangs.mjs --clones DIR [--seeds N]
-// [--only REGEX] [--time SECONDS] [--plain]`. DIR has a clone of each repository, and `--plain` runs `check` without
-// `--hunt`. A bug is a copy of a public folder with one edit, and with a configuration of ours.
+// [--only REGEX] [--patience SECONDS] [--plain]`. DIR has a clone of each repository, and `--plain` runs `check`
+// without `--hunt`. A bug is a copy of a public folder with one edit, and with a configuration of ours.
 import { execFileSync } from "node:child_process";
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -15,7 +15,7 @@ const data = fileURLToPath(new URL("models/hangs/", import.meta.url));
 const text = (value) => ({ type: "string", ...(value !== undefined && { default: value }) });
 const { values } = parseArgs({
   options: {
-    ...{ clones: text(), seeds: text("5"), only: text(""), time: text("15"), plain: { type: "boolean" } },
+    ...{ clones: text(), seeds: text("5"), only: text(""), patience: text("15"), plain: { type: "boolean" } },
     main: text(fileURLToPath(new URL("../dist/cli/main.js", import.meta.url))),
   },
 });
@@ -39,10 +39,11 @@ function makeBug([bug, repository, commit, folder, module, file, line, column, r
 async function seek(cwd, seed) {
   const mode = values.plain ? [] : ["--hunt", "--format", "json"];
   const args = [values.main, "check", "Hang.tla", ...mode, "--workers", "1", "--seed", `${seed}`];
-  const isKilled = (stderr) => values.plain && /\bfails\b/.test(stderr);
-  const run = await measured(process.execPath, [...args, "--time", `${values.time}s`], { cwd, isKilled });
-  if (run.status === 3) return { seconds: Infinity };
-  if (run.status !== 1 && !isKilled(run.stderr)) throw new Error(`${cwd}: status ${run.status}\n${run.stderr}`);
+  const isFound = (stderr) => values.plain && /\bfails\b/.test(stderr);
+  const isKilled = (stderr, processor) => isFound(stderr) || processor > Number(values.patience);
+  const run = await measured(process.execPath, args, { cwd, isKilled });
+  if (run.status === null && !isFound(run.stderr)) return { seconds: Infinity };
+  if (run.status !== 1 && run.status !== null) throw new Error(`${cwd}: status ${run.status}\n${run.stderr}`);
   const failed = values.plain ? undefined : JSON.parse(run.stdout).claims.find(({ trace }) => trace);
   return { seconds: run.processor ?? run.seconds, steps: failed && failed.trace.states.length - 1 };
 }
