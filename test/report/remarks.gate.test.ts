@@ -108,10 +108,10 @@ describe("remarks", () => {
     expect(withRemarksOfOther(vacuous, vacuous, "algorithm")).toEqual(vacuous);
   });
 
-  it("of a simulation say how to check `always p`", async () => {
+  it("of a simulation are not needed for `always p`, which it checks", async () => {
     const temporal = present(compile(`${source.text}property P: always x < 2`).model);
     const options = { runs: 1, engine: "reference" } as const;
-    expect(formatReport(await simulate(temporal, options))).toContain("`--claim P`");
+    expect((await simulate(temporal, options)).checked).toContainEqual({ kind: "property", name: "P" });
     expect(remarksOf(await simulate(temporal, { ...options, claims: ["P"] }))).toEqual([]);
   });
 
