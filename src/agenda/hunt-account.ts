@@ -71,7 +71,7 @@ export class HuntAccount implements RoundListener {
     this.#stride *= 2;
   }
 
-  /** Adds the counts to a result. `isExplained`: true to look for what has stopped the actions that were never taken. */
+  /** Adds the counts to a result. `isExplained`: true to look for what has stopped the untaken actions. */
   addTo(result: CheckResult, { isExplained = false } = {}): CheckResult {
     const steps = new Map<string, number>();
     const names: string[] = [];
