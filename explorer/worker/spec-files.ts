@@ -11,8 +11,8 @@ const texts = new Map<string, string | undefined>();
 
 /** Returns the text of a bundled spec; undefined if there is none. */
 export async function bundledText(path: string): Promise<string | undefined> {
-  // The compiler has `sync.steps`, and some servers answer a missing file with a page.
-  if (!BUNDLED.test(path) || path.endsWith("/sync.steps")) return undefined;
+  // The compiler has `sync.steps` and `atomics.steps`, and some servers answer a missing file with a page.
+  if (!BUNDLED.test(path) || /\/(sync|atomics)\.steps$/.test(path)) return undefined;
   if (!texts.has(path)) {
     const response = await fetchBundled(path).catch(() => undefined);
     texts.set(path, response?.ok ? await response.text() : undefined);

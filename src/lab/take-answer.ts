@@ -98,15 +98,18 @@ function mismatchOf(exercise: Exercise, found: readonly Declaration[], others: r
   );
 }
 
-/** An `atomic procedure` would exempt the answer from the lab's `memory`. */
+/** An `atomic procedure` or `atomic def` would exempt the answer from the lab's `memory`. */
 function addedAtomicity({ exercises }: Lab, answered: readonly Declaration[]): readonly Diagnostic[] {
-  const atomicNames = (d: Declaration) => (d.kind === "procedure" && d.isAtomic ? [d.name] : []);
-  const allowed = exercises.flatMap(({ declaration }) => atomicNames(declaration)).map(({ text }) => text);
+  const ifAtomic = (d: Declaration) => ("isAtomic" in d ? [d] : []);
+  const allowed = exercises.flatMap(({ declaration }) => ifAtomic(declaration)).map(({ name }) => name.text);
   return answered
-    .flatMap(atomicNames)
-    .filter(({ text }) => !allowed.includes(text))
-    .map(({ text, span }) =>
-      errors.otherDeclaration(span, `\`${text}\` is not an \`atomic procedure\` in the handout`),
+    .flatMap(ifAtomic)
+    .filter(({ name }) => !allowed.includes(name.text))
+    .map(({ kind, name: { text, span } }) =>
+      errors.otherDeclaration(
+        span,
+        `\`${text}\` is not an \`atomic ${kind === "macro" ? "def" : kind}\` in the handout`,
+      ),
     );
 }
 

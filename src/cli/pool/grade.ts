@@ -14,7 +14,7 @@ import { type Output, refuseOutput } from "../../node/outputs.js";
 import { formatDuration, formatSize, formatTimeLimit } from "../../report/phrases.js";
 import { sanitize } from "../../report/printable-text.js";
 import { plain } from "../../report/style.js";
-import { SYNC_FILE, SYNC_TEXT } from "../../steps/modules/sync.js";
+import { BUILT_IN_FILES } from "../../steps/modules/sync.js";
 import { otherFiles } from "../../steps/syntax/spec-graph.js";
 import { printDiagnostics } from "../compile-file.js";
 import { type ExitStatus, status } from "../exit-status.js";
@@ -110,7 +110,7 @@ function loadLab(path: string, { root, format }: GradeCommand): Lab | undefined 
 function writeHandout(lab: Lab, output: string | undefined): ExitStatus {
   const text = handoutOf(lab);
   const others = otherFiles({ name: lab.source.name, text }, { read: storedReader(lab.resolved.files) });
-  const needed = others.filter((file) => file.text !== SYNC_TEXT || basename(file.path) !== SYNC_FILE);
+  const needed = others.filter((file) => file.text !== BUILT_IN_FILES.get(basename(file.path)));
   if (needed.length > 0) {
     const paths = needed.map(({ path }) => `  ${sanitize(path)}\n`).join("");
     writeError(`The handout needs other files. Hand them out at these paths from its folder:\n${paths}`);

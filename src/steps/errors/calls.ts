@@ -62,7 +62,7 @@ export function pathWithoutLabel({ name, body }: ast.ProcedureDeclaration, path:
   });
 }
 
-export function missingReturn({ name, body }: ast.ProcedureDeclaration): Diagnostic {
+export function missingReturn({ name, body }: ast.ProcedureDeclaration | ast.MacroDeclaration): Diagnostic {
   return error("E0518", characterAt(body.span.end - 1), `\`${name.text}\` can reach its end without a result`, {
     hint: "end each path with `return` and a value",
   });

@@ -118,6 +118,17 @@ export function channelWhenWeak(span: Span, channel: string, level: string): Dia
   });
 }
 
+export function atomicAccessInCrash(span: Span, level: string): Diagnostic {
+  return error(
+    "E0537",
+    span,
+    `under \`memory ${level}\`, an \`atomic def\` waits for earlier writes, but a crash cannot`,
+    {
+      hint: "put a label before this statement, so that it is a step of the recovery",
+    },
+  );
+}
+
 export function actionWritesWhenWeak(span: Span, action: string, variable: string, level: string): Diagnostic {
   const message = `under \`memory ${level}\`, the action ${action} cannot assign the shared variable \`${variable}\``;
   return error("E0537", span, message, {

@@ -23,6 +23,7 @@ import {
 } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { INSTEAD_OF_STRINGS } from "../syntax/errors.js";
+import { lineOf } from "../syntax/print/expressions.js";
 import { callText, lemmaUse, mailboxUse, processUse } from "./suggested-uses.js";
 import { actionHint } from "./taken.js";
 
@@ -87,8 +88,7 @@ export function unknownType(name: ast.Name, suggestion: string | undefined, isAl
     return error("E0204", name.span, `\`${name.text}\` is an option of a channel, not a type`, {
       hint: `write it after the type of the messages: \`channel c of T, ${name.text}\``,
     });
-  const variants = `${name.text} | other`;
-  const enumeration = `an enumeration needs two variants or more: \`${variants}\`; for one value, write \`1..1\``;
+  const enumeration = `for an enumeration with one variant, write \`| ${name.text}\`; for more, \`${name.text} | other\``;
   const declare = `declare it with its values, as in \`type ${name.text} = 1..2\` or \`type ${name.text} = a | b\``;
   return error("E0204", name.span, `there is no type \`${name.text}\``, {
     hint: didYouMean(suggestion, name.text) ?? (isAlone ? enumeration : declare),
@@ -413,12 +413,23 @@ export function argumentCount(span: Span, symbol: AnySymbol, use: string, expect
 
 /* Uses of a `def` with statements. */
 
-/** The use of a macro as an expression. */
+/** The use of a macro without a result as an expression. */
 export function macroAsValue(span: Span, symbol: MacroSymbol): Diagnostic {
   const parameters = symbol.declaration.parameters.map(({ name }) => name.text);
   return error("E0224", span, `\`${symbol.name}\` is a macro: it stands for statements and has no value`, {
     notes: declarationNote(symbol),
-    hint: `use it as a statement; a definition with a value is \`def ${callText(symbol.name, parameters)} = e\``,
+    hint:
+      "use it as a statement, or end it with `return e`; " +
+      `a definition with a value is \`def ${callText(symbol.name, parameters)} = e\``,
+  });
+}
+
+export function misplacedMacro(use: ast.Expr, symbol: MacroSymbol): Diagnostic {
+  const parameters = symbol.declaration.parameters.map(({ name }) => name.text);
+  return error("E0224", use.span, `the macro \`${symbol.name}\` runs statements, so its result cannot be used here`, {
+    hint:
+      `in a step, write \`let result = ${lineOf(use)}\` where it should run, and use \`result\` here; ` +
+      `a value that changes nothing is \`def ${callText(symbol.name, parameters)} = e\``,
   });
 }
 

@@ -8,14 +8,7 @@ import { type BOUND_MEMBERS, hasSymbolicBound } from "../../typed/ir/symbolic-bo
 import { tooManyCopies } from "../errors/calls.js";
 import { constantCycle } from "../errors/constants.js";
 import { tooManyExpansions } from "../errors/names.js";
-import type {
-  AnySymbol,
-  BindingSymbol,
-  Call,
-  DefinitionSymbol,
-  ProcessSymbol,
-  ResolvedSpec,
-} from "../names/symbols.js";
+import type { AnySymbol, BindingSymbol, DefinitionSymbol, ProcessSymbol, ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { variantsIn } from "../syntax/visit.js";
 import type { Type, TypedSpec, TypeVariable } from "../typing/typed-spec.js";
@@ -91,7 +84,7 @@ export class Context {
   /** The body of a process or procedure that is being lowered. */
   copy: Copy | undefined;
   copiedLabels = 0;
-  /** The result of each call at its latest `return`. */
+  /** The result of each call at its latest `return`, and that of the latest lowering of macros in an expression. */
   readonly results = new Map<ast.Node, ir.Expr>();
   readonly guestCode: GuestCode[] = [];
   readonly loopChoices: LoopChoice[] = [];
@@ -241,7 +234,7 @@ export class Context {
   }
 
   /** The sentences in a macro or a procedure may have type variables of their own. */
-  substitutionWithDisplay(use: Call["use"]): Instance["substitution"] {
+  substitutionWithDisplay(use: ast.Node): Instance["substitution"] {
     return new Map([...this.inDisplay(() => this.substitution(use)), ...this.substitution(use)]);
   }
 
@@ -262,9 +255,9 @@ export class Context {
   }
 
   /** Runs `lower` for one use of a macro, whose names are new ones. */
-  inMacro<T>(use: ast.StatementNode<"macro">, lower: () => T): T {
+  inMacro<T>(use: ast.Node, name: ast.Name, lower: () => T): T {
     this.#expansions += 1;
-    if (this.#expansions > limits.expansions.value) throw new ConstantError(tooManyExpansions(use.name));
+    if (this.#expansions > limits.expansions.value) throw new ConstantError(tooManyExpansions(name));
     return this.#within({ substitution: this.substitutionWithDisplay(use), bindings: new Map() }, lower);
   }
 

@@ -1,6 +1,7 @@
 import type * as ir from "../../typed/ir/ir.js";
 import type { Call, ProcessSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
+import type { Cell } from "./calls/cells.js";
 import type { CopiedLabel, Copy, Position } from "./calls/copies.js";
 import type { Context } from "./context.js";
 import type { Target } from "./var-parameters.js";
@@ -17,6 +18,8 @@ export interface Place {
   readonly finished: readonly { readonly loop: ast.Statement; readonly copy: Copy }[];
   /** The surrounding `for` loops that run within the step, the innermost last. */
   readonly loops: readonly InnerLoop[];
+  /** Present in a macro with a result. Only a macro that can return early has the flag. */
+  readonly macro?: { readonly cell: Cell; readonly hasReturned: Target | undefined } | undefined;
   /** Blanks the temporaries that are in scope. It runs before each `goto`. */
   readonly cleanUp: ir.Block;
   /** Present after an entry or a return. `previous`: the latest guest code on every path to here. */

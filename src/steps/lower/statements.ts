@@ -2,7 +2,7 @@ import { present } from "../../base/present.js";
 import type * as ir from "../../typed/ir/ir.js";
 import { unwrapped } from "../../typed/ir/ir.js";
 import { WILDCARD } from "../../typed/ir/terms.js";
-import { type BindingSymbol, type Call, isTemporary } from "../names/symbols.js";
+import { type Call, isTemporary } from "../names/symbols.js";
 import { hasSteps, isEndless, isLoop } from "../processes/paths.js";
 import type * as ast from "../syntax/ast.js";
 import { setOperationOf } from "../syntax/set-updates.js";
@@ -10,25 +10,17 @@ import { isJump } from "../syntax/statement-kinds.js";
 import { lowerEntry, lowerReturn } from "./calls/calls.js";
 import { blankCells, fillCell } from "./calls/cells.js";
 import { type Position, statementAt } from "./calls/copies.js";
-import { asKind, type Context, INT, lookUp } from "./context.js";
+import { expandMacro, lowerMacroReturn, lowerMacrosIn, lowerWhen } from "./calls/macros.js";
+import { type Context, INT, lookUp } from "./context.js";
 import { isEndOfStep, lowerAfter, lowerEndOfBlock, lowerGoto, ownLabel } from "./continuations.js";
-import {
-  asArgument,
-  lowerChecked,
-  lowerExpr,
-  lowerLet,
-  lowerTemplate,
-  lowerValue,
-  withTypeCheck,
-} from "./expressions.js";
+import { lowerChecked, lowerExpr, lowerLet, lowerTemplate, lowerValue, withTypeCheck } from "./expressions.js";
 import { lowerFirstIteration } from "./loops-with-steps.js";
 import { lowerMailbox, lowerReceive } from "./messages.js";
 import { lowerNamedBranch } from "./narration.js";
-import { lowerBinders, lowerPattern, namingBlock } from "./patterns.js";
+import { lowerBinders, lowerPattern } from "./patterns.js";
 import { noteGuest, type Place } from "./places.js";
 import { lowerAssignment, lowerTarget } from "./targets.js";
 import { flagsOf, lowerForInStep, lowerTemporary, raiseFlag, unless } from "./temporaries.js";
-import { bindVarParameter } from "./var-parameters.js";
 import { bindsNames, lowerBindingWhen, lowerToMatch } from "./variant-tests.js";
 
 /**
@@ -54,9 +46,12 @@ export function lowerBlock(block: ast.Block, from: number, start: Place, context
       return lowered;
     };
     if (call !== undefined && call !== returned) return add(lowerEntry(call, place, context));
+    const value = statement.kind === "match" ? statement.subject : "value" in statement ? statement.value : undefined;
+    if (value !== undefined) add(lowerMacrosIn(value, place, context));
     if (statement.kind === "var" && isTemporary(context.symbol(statement.name)))
       return add(lowerTemporary(statement, place, context, lowerRest));
     if (statement.kind === "when" && bindsNames(statement.condition, context)) {
+      add(lowerMacrosIn(statement.condition, place, context));
       const lowerAfterWaits = (waits: ir.Block): ir.Block => {
         place.guest?.previous?.lowered.push(...waits);
         return lowerRest(place);
@@ -66,7 +61,7 @@ export function lowerBlock(block: ast.Block, from: number, start: Place, context
     if (statement !== call?.use) add([lowerStatement(statement, position, place, context)].flat());
     if (statement.kind === "label" || isJump(statement) || (dropsDeadCode && isEndOfStep(lowered, context))) break;
     const flags = flagsOf(statement, place);
-    if (flags.length > 0) return add(flags.reduce((rest, flag) => unless(flag, rest), lowerRest(place)));
+    if (flags.length > 0) return add(unless(flags, lowerRest(place)));
   }
   return lowered;
 }
@@ -93,6 +88,7 @@ function lowerStatement(
     case "continue":
       return lowerLoopExit(statement, place, context);
     case "return":
+      if (place.macro !== undefined) return lowerMacroReturn(statement, place, context);
       return lowerReturn(statement.value, span, place, context);
     case "var": {
       const cell = lookUp(statement.name, present(context.copy).cells);
@@ -104,7 +100,7 @@ function lowerStatement(
       if (statement.operator !== undefined) return lowerIncrement(statement, statement.operator, context);
       return lowerAssignment(statement, context);
     case "when":
-      return { kind: "when", span, condition: lowerValue(statement.condition, context) };
+      return lowerWhen(statement, place, context);
     case "assert": {
       const condition = lowerValue(statement.condition, context);
       return { kind: "assert", span, condition, says: context.inDisplay(() => lowerTemplate(statement.says, context)) };
@@ -113,18 +109,19 @@ function lowerStatement(
       return { kind: "let", span, ...lowerLet(statement, context) };
     case "if": {
       const branches = statement.branches.map(({ condition, body }, at, { length }) => ({
+        uses: lowerMacrosIn(condition, place, context),
         test: bindsNames(condition, context) ? lowerToMatch(condition, context) : lowerValue(condition, context),
         then: inner(body),
         marks: [context.arms.of(body, "if", condition), at + 1 < length ? [] : context.arms.of(statement.else, "else")],
       }));
       const last = statement.else === undefined ? [] : inner(statement.else);
-      return branches.reduceRight<ir.Block>((rest, { test, then, marks }) => {
-        if ("kind" in test) return [{ kind: "if", span, condition: test, then, marks, else: rest }];
+      return branches.reduceRight<ir.Block>((rest, { uses, test, then, marks }) => {
+        if ("kind" in test) return [...uses, { kind: "if", span, condition: test, then, marks, else: rest }];
         const arms = [
           { pattern: test.pattern, body: then },
           { pattern: WILDCARD, body: rest },
         ];
-        return [{ kind: "match", span, subject: test.subject, arms, marks }];
+        return [...uses, { kind: "match", span, subject: test.subject, arms, marks }];
       }, last);
     }
     case "either": {
@@ -139,6 +136,7 @@ function lowerStatement(
       if (hasSteps(statement, context.typed.resolved)) return lowerFirstIteration(statement, inside, context);
       return lowerForInStep(statement, inside, context);
     case "while": {
+      const uses = lowerMacrosIn(statement.condition, place, context);
       const condition = lowerValue(statement.condition, context);
       // Every iteration reaches a label: one inside the body, or the loop's own, which is reached before each test.
       const own = ownLabel(position);
@@ -148,7 +146,7 @@ function lowerStatement(
         own === undefined || (dropsDeadCode && isEndOfStep(body, context)) ? body : [...body, ...jumpTo(own)];
       if (dropsDeadCode && isEndless(statement)) return then;
       const marks = [context.arms.of(statement.body, "while", statement.condition)];
-      return { kind: "if", span, condition, then, else: [], marks };
+      return [...uses, { kind: "if", span, condition, then, else: [], marks }];
     }
     case "send": {
       const { channel, key, message } = lowerMailbox(statement.channel, context);
@@ -192,47 +190,4 @@ function lowerLoopExit(
   let loop = present(place.outer);
   while (!isLoop(statementAt(loop))) loop = present(loop.outer);
   return kind === "break" ? lowerAfter(loop, place, context) : lowerEndOfBlock({ ...place, outer: loop }, context);
-}
-
-/**
- * Lowers the use of a macro to its statements. A parameter is the value that its argument has before the first of them.
- * A `var` parameter is the part of a variable that its argument names then.
- *
- * @throws ConstantError if there are too many uses
- */
-function expandMacro(use: ast.StatementNode<"macro">, place: Place, context: Context): ir.Block {
-  const { parameters, body } = asKind(context.symbol(use.name), "macro").declaration;
-  const given = use.arguments.map((argument, i) =>
-    parameters[i]?.isVariable ? lowerTarget(argument, context) : lowerExpr(argument, context),
-  );
-  return context.inMacro(use, () => {
-    const bound = given.flatMap((value, i) => {
-      const pattern = parameters[i]?.pattern;
-      if (pattern !== undefined && "kind" in value)
-        return namingBlock({
-          pattern: lowerPattern(pattern, context),
-          value: asArgument(value, context.patternType(pattern)),
-        });
-      const parameter = parameters[i] && context.symbol(parameters[i]);
-      const symbol = asKind(parameter, "binding");
-      return "kind" in value ? bindParameter(symbol, value, context) : bindVarParameter(symbol, value, context);
-    });
-    // An error about guest code belongs to the use, where a label can stand.
-    return [...bound, ...lowerBlock(body, 0, { ...place, guest: undefined }, context)];
-  });
-}
-
-/** Binds a parameter of a macro. If the argument is a name, the parameter means the same binding. */
-function bindParameter(parameter: BindingSymbol, value: ir.Expr, context: Context): ir.Block {
-  const type = context.bindingType(parameter);
-  if (value.kind === "binding" && isWithin(value.binding.type, type)) {
-    context.alias(parameter, value.binding);
-    return [];
-  }
-  const pattern: ir.Pattern = { kind: "binding", binding: context.binding(parameter) };
-  return [{ kind: "let", span: value.span, pattern, value: asArgument(value, type), isParameter: true }];
-}
-
-function isWithin(given: ir.Type, type: ir.Type): boolean {
-  return given === type || (type.kind === "int" && given.kind === "range");
 }

@@ -16,7 +16,8 @@ import { readTarget, type Target } from "./var-parameters.js";
 /*
  * A temporary is a cell that is blank between steps. It is assigned before it is read, so no step depends on its value
  * in a state. So the iterations of a loop share its cell without depending on each other: see `temporariesWithin`.
- * In a `for` within a step, `break` and `continue` set temporaries that guard the rest of the loop.
+ * In a `for` within a step, `break` and `continue` set temporaries that guard the rest of the loop. So does
+ * `return` in a macro.
  */
 
 interface Temporary {
@@ -63,35 +64,36 @@ export function lowerTemporary(
   });
 }
 
+/** Lowers the scope of the flag for a kind of jump. Without such a jump, there is no flag. */
+export function withFlag(
+  jump: ast.Statement | undefined,
+  place: Place,
+  context: Context,
+  lower: (flag: Target | undefined, inner: Place) => ir.Block,
+): ir.Block {
+  if (jump === undefined) return lower(undefined, place);
+  const { kind: text, span } = jump;
+  const flag = { name: { text, span }, type: BOOL, initial: booleanLiteral(false, span) };
+  return withTemporary(flag, place, context, lower);
+}
+
 /** Lowers a `for` without labels and calls. */
 export function lowerForInStep(loop: ast.StatementNode<"for">, outer: Place, context: Context): ir.Block {
   const jumps = jumpsOf(loop.body.statements);
-  const withFlag = (
-    word: string,
-    place: Place,
-    lower: (flag: Target | undefined, inner: Place) => ir.Block,
-  ): ir.Block => {
-    const span = jumps.find(({ kind }) => kind === word)?.span;
-    if (span === undefined) return lower(undefined, place);
-    return withTemporary(
-      { name: { text: word, span }, type: BOOL, initial: booleanLiteral(false, span) },
-      place,
-      context,
-      lower,
-    );
-  };
-  return withFlag("break", outer, (isLeft, place) => {
+  const first = (word: string) => jumps.find(({ kind }) => kind === word);
+  return withFlag(first("break"), outer, context, (isLeft, place) => {
     const lowerBody = (): ir.Block =>
-      withFlag("continue", place, (isSkipped, inner) => {
+      withFlag(first("continue"), place, context, (isSkipped, inner) => {
         const loops = [...place.loops, { break: isLeft, continue: isSkipped }];
         return lowerBlock(loop.body, 0, { ...inner, loops }, context);
       });
-    if (isLeft === undefined) return lowerFor(loop, lowerBody, context);
-    // After a `break`, the sets of later names are not evaluated either.
+    const exits = [isLeft, first("return") && place.macro?.hasReturned].filter((flag) => flag !== undefined);
+    if (exits.length === 0) return lowerFor(loop, lowerBody, context);
+    // After an exit, the sets of later names are not evaluated either.
     const lowerFrom = ([binder, ...others]: readonly ast.Binder[]): ir.Block =>
       binder === undefined
         ? lowerBody()
-        : lowerFor({ ...loop, binders: [binder] }, () => unless(isLeft, lowerFrom(others)), context);
+        : lowerFor({ ...loop, binders: [binder] }, () => unless(exits, lowerFrom(others)), context);
     return lowerFrom(loop.binders);
   });
 }
@@ -101,17 +103,17 @@ export function raiseFlag({ slot, path }: Target, span: Span): ir.Block {
 }
 
 /** Returns the flags that a statement may raise. */
-export function flagsOf(statement: ast.Statement, { loops }: Place): readonly Target[] {
-  const loop = loops.at(-1);
-  if (loop?.break === undefined && loop?.continue === undefined) return [];
-  const flags = jumpsOf([statement]).flatMap(
-    ({ kind }) => ((kind === "break" || kind === "continue") && loop[kind]) || [],
-  );
-  return [...new Set(flags)];
+export function flagsOf(statement: ast.Statement, { loops, macro }: Place): readonly Target[] {
+  const flags: Partial<Record<string, Target | undefined>> = { ...loops.at(-1), return: macro?.hasReturned };
+  if (!Object.values(flags).some(Boolean)) return [];
+  return [...new Set(jumpsOf([statement]).flatMap(({ kind }) => flags[kind] ?? []))];
 }
 
-export function unless(flag: Target, block: ir.Block): ir.Block {
-  const node = { type: BOOL, span: flag.name };
-  const condition: ir.Expr = { kind: "not", ...node, operand: readTarget(flag, node) };
-  return block.length === 0 ? [] : [{ kind: "if", span: node.span, condition, then: block, else: [] }];
+export function unless(flags: readonly Target[], block: ir.Block): ir.Block {
+  if (block.length === 0) return [];
+  return flags.reduce((then, flag): ir.Block => {
+    const node = { type: BOOL, span: flag.name };
+    const condition: ir.Expr = { kind: "not", ...node, operand: readTarget(flag, node) };
+    return [{ kind: "if", span: node.span, condition, then, else: [] }];
+  }, block);
 }

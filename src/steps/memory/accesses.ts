@@ -2,8 +2,8 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { walkAsMember } from "../../typed/ir/analysis/accesses.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
-import type { Block, Expr, Statement } from "../../typed/ir/ir.js";
-import { blocksOf, eachChild, hasPart, ownExpressions } from "../../typed/ir/visit.js";
+import type { Block, Expr, Statement, StatementNode } from "../../typed/ir/ir.js";
+import { blocksOf, eachChild, hasPart, ownExpressions, replaceStatements, statementsIn } from "../../typed/ir/visit.js";
 import { type Cells, keysOf, placeOf } from "./cells.js";
 import type { LabelPlace } from "./settings.js";
 
@@ -67,6 +67,7 @@ export class Accesses {
 
   /** Leaves out nested blocks. */
   inStatement(statement: Statement): number {
+    if (isAtomicAccess(statement)) return 1;
     if (statement.kind === "assert") return Number(this.#readsOthers(statement.condition));
     if (statement.kind === "assign" && this.cells.isGhost(statement.slot)) return 0;
     let total = this.inExprs(ownExpressions(statement));
@@ -91,7 +92,7 @@ export class Accesses {
         const hasDecided = path.hasDecided || (hasRead && isBranch(statement));
         const entered = { count, hasWritten: path.hasWritten || this.#isWrite(statement), hasRead, hasDecided };
         most = Math.max(most, count);
-        const blocks = blocksOf(statement);
+        const blocks = splitBlocksOf(statement);
         const ends = blocks.flatMap((inner) => follow(inner, entered) ?? []);
         if (statement.kind === "for" && ends.some((end) => end.count > count)) most = SEVERAL;
         if (statement.kind === "for" || blocks.length === 0) ends.push(entered);
@@ -118,6 +119,7 @@ export class Accesses {
   /** True for a statement at which the state can make a process wait. */
   mayBlock(statement: Statement): boolean {
     const { channels, definitions } = this.cells.model;
+    if (isAtomicAccess(statement)) return statementsIn(statement.then).some((each) => this.mayBlock(each));
     if (statement.kind === "send") return present(channels[statement.channel]).max !== undefined;
     if (statement.kind !== "pick") return statement.kind === "when" || statement.kind === "receive";
     const varies = ({ kind }: Expr) => kind === "variable" || kind === "filter";
@@ -138,6 +140,7 @@ export class Accesses {
   }
 
   #isWrite(statement: Statement): boolean {
+    if (isAtomicAccess(statement)) return true;
     return statement.kind === "send" || (statement.kind === "assign" && this.cells.shared.has(statement.slot));
   }
 
@@ -149,6 +152,20 @@ export class Accesses {
   }
 }
 
+/** True for the body of an `atomic def`. */
+export function isAtomicAccess(statement: Statement): statement is StatementNode<"if"> & { readonly isAtomic: true } {
+  return statement.kind === "if" && statement.isAtomic === true;
+}
+
+/** Returns the nested blocks whose accesses are separate. */
+export function splitBlocksOf(statement: Statement): readonly Block[] {
+  return isAtomicAccess(statement) ? [] : blocksOf(statement);
+}
+
+export function withoutAtomicAccesses(block: Block): Block {
+  return replaceStatements(block, (each) => (isAtomicAccess(each) ? [] : undefined));
+}
+
 export function isWait(statement: Statement): boolean {
   return statement.kind === "when" || (statement.kind === "pick" && !statement.isOfLoop);
 }
@@ -157,8 +174,8 @@ export function isChoice(statement: Statement): boolean {
   return statement.kind === "either" || (statement.kind === "pick" && !statement.isOfLoop);
 }
 
-export function isBranch({ kind }: Statement): boolean {
-  return kind === "if" || kind === "match";
+export function isBranch(statement: Statement): boolean {
+  return statement.kind === "match" || (statement.kind === "if" && !statement.isAtomic);
 }
 
 export function isAmong(places: readonly LabelPlace[], process: number, label: number): boolean {

@@ -10,7 +10,7 @@ import { lacksSpecLine } from "../syntax/errors.js";
 import { type Parsed, parse } from "../syntax/parse.js";
 import { isForeignText } from "../syntax/references.js";
 import { includeParts } from "./parts.js";
-import { SYNC_FILE, SYNC_TEXT } from "./sync.js";
+import { BUILT_IN_FILES, isBuiltInText } from "./sync.js";
 
 /** A parsed file, with the declarations of its parts. Its spans are offsets of the file table. */
 export interface Module {
@@ -58,7 +58,7 @@ export function loadModules(spec: ast.Spec, table: Source, files: ReadLog, path?
     const named = (tree?.declarations ?? []).filter((d) => d.kind === "import" || d.kind === "include");
     const whole = isRoot && spec.partOf ? [{ path: spec.partOf.text, span: spec.partOf.span }] : [];
     const builtIn = ({ kind, file }: (typeof named)[number]) =>
-      kind === "import" && normalizePath(file.text) === SYNC_FILE ? SYNC_TEXT : undefined;
+      kind === "import" ? BUILT_IN_FILES.get(normalizePath(file.text)) : undefined;
     return [...whole, ...named.map((d) => ({ path: d.file.text, span: d.file.span, builtIn: builtIn(d) }))];
   };
   const [first] = importGraph({ name: files.name, text: table.text, ...(path && { path }) }, references, files);
@@ -79,7 +79,7 @@ export function loadModules(spec: ast.Spec, table: Source, files: ReadLog, path?
       return undefined;
     }
     // A saved run keeps its meaning if the built-in file changes, or the user adds a file of that name.
-    if (text === SYNC_TEXT) files.record(file.path, text);
+    if (isBuiltInText(text)) files.record(file.path, text);
     // The table of a compiled model already has the file.
     const known = source.others.find((each) => each.path === file.path);
     const start = known?.start ?? source.nextStart;

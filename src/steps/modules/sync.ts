@@ -1,8 +1,8 @@
 import type { Source, Span } from "../../base/source.js";
 
 /*
- * The file that `import "sync.steps"` gets if the importer has none of that name beside it. Specs depend on its names,
- * fields and labels. A further name would clash with the specs that declare it, so it has no helpers.
+ * The files that an `import` gets if the importer has none of that name beside it. Specs depend on their names, fields
+ * and labels. A further name would clash with the specs that declare it, so they have no helpers.
  */
 
 export const SYNC_FILE = "sync.steps";
@@ -145,8 +145,36 @@ atomic procedure monitorSignal(var cond: MonitorCondition, var monitor: Monitor,
 }
 `;
 
-/** True if a span of a file table is in the built-in file, which the user cannot edit. */
+const ATOMICS_TEXT = `/// Atomic instructions. This file is built into Everystep.
+spec Atomics
+
+/// Compare-and-swap: if the word has the expected value, gives it the new one. Returns true if it did.
+atomic def cas(var word, expected, new): bool {
+  let swapped = word == expected
+  if swapped { word := new }
+  return swapped
+}
+
+/// Gives the word a new value, and returns the one that it had. With true, this is a test-and-set.
+atomic def swap(var word, new) {
+  let old = word
+  word := new
+  return old
+}
+`;
+
+/** The texts by their paths. */
+export const BUILT_IN_FILES: ReadonlyMap<string, string> = new Map([
+  [SYNC_FILE, SYNC_TEXT],
+  ["atomics.steps", ATOMICS_TEXT],
+]);
+
+export function isBuiltInText(text: string | undefined): boolean {
+  return text === SYNC_TEXT || text === ATOMICS_TEXT;
+}
+
+/** True if a span of a file table is in a built-in file, which the user cannot edit. */
 export function isInSync({ start }: Span, table: Source): boolean {
   const { path, source } = table.fileAt(start);
-  return path !== undefined && source.text === SYNC_TEXT;
+  return path !== undefined && isBuiltInText(source.text);
 }

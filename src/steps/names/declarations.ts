@@ -1,5 +1,6 @@
 import { explainInvalidBounds, isByEvents } from "../../base/bounds.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
+import { missingReturn } from "../errors/calls.js";
 import {
   invalidBounds,
   listedTwice,
@@ -16,6 +17,7 @@ import { isAfterJump, isLackOfLabel, isStepInSingleStep, labelTaken } from "../e
 import { varParameterOfDefinition } from "../errors/var-parameters.js";
 import { controlFlowOf, findUnreachable } from "../processes/control-flow.js";
 import { checkProcedure, checkProcess, checkSingleStep, crashOf } from "../processes/labels.js";
+import { exists, pathsThrough } from "../processes/paths.js";
 import type * as ast from "../syntax/ast.js";
 import { localNamedAt } from "../syntax/errors.js";
 import { basesOf, withInherited } from "../syntax/inheritance.js";
@@ -34,6 +36,7 @@ import {
 import { withLoopNames } from "./calls.js";
 import { resolveBinders, resolveExpression } from "./expressions.js";
 import { isLinearizable, isPendingBound, resolveLinearizable } from "./linearizable.js";
+import { hasResult } from "./macro-results.js";
 import { isMemoryBound, resolveMemoryLines } from "./memory.js";
 import { declareBranches, declareStep, resolveComparison } from "./narration.js";
 import { resolvePattern } from "./patterns.js";
@@ -63,6 +66,8 @@ export function resolveDeclaration(r: NameResolver, globals: Scope, d: ast.Decla
       // To make it a procedure repairs all of them.
       const step = structure.find(isStepInSingleStep);
       r.diagnostics.push(...(step === undefined ? structure : [step]));
+      if (d.result !== undefined) resolveType(r, context, d.result);
+      if (hasResult(d) && exists(pathsThrough(d.body, r).end)) r.report(missingReturn(d));
       resolveBlock(r, resolveParameters(r, context, d.parameters), d.body);
       return;
     }

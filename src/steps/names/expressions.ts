@@ -6,7 +6,6 @@ import {
   argumentCount,
   comparedProcess,
   labelAsValue,
-  macroAsValue,
   notAProcess,
   notAValue,
   notCallable,
@@ -26,6 +25,7 @@ import { resolveMember } from "./members.js";
 import { reportRepeatedFields, resolveSelectingPattern, withCondition, withPattern } from "./patterns.js";
 import { labelIn, processIn, resolveLocal, resolveProcess, resolveStep } from "./processes.js";
 import { bind, labelSinceBinding, type NameContext, type NameResolver, nestedContext } from "./scope.js";
+import { resolveMacroResult } from "./statements.js";
 import { type AnySymbol, isValue, type ProcessSymbol } from "./symbols.js";
 import { resolveType } from "./types.js";
 import { reportUnknownFunction, reportUnknownValue } from "./unknown-names.js";
@@ -136,7 +136,7 @@ function resolveName(r: NameResolver, context: NameContext, e: ast.ExprNode<"nam
   if (label !== undefined && symbol.kind === "binding")
     r.reportLost(symbol, nameAcrossLabel(e.span, symbol, label, r), e);
   else if (symbol.kind === "procedure") r.nestedCalls.set(e, symbol);
-  else if (symbol.kind === "macro") r.report(macroAsValue(e.span, symbol));
+  else if (symbol.kind === "macro") resolveMacroResult(r, context, e, symbol);
   else if (!isValue(symbol)) r.report(notAValue(e.span, symbol));
   else if (parametersOf(symbol).length > 0) checkArgumentCount(r, { span: e.span, arguments: [] }, symbol);
   else {
@@ -157,8 +157,8 @@ function countText(count: number): string {
 }
 
 function resolveCall(r: NameResolver, context: NameContext, e: ast.ExprNode<"call">): void {
-  for (const argument of e.arguments) resolveExpression(r, context, argument);
   const symbol = calleeOf(e, context.scope.find(e.callee.text));
+  if (symbol?.kind !== "macro") for (const argument of e.arguments) resolveExpression(r, context, argument);
   if (symbol === undefined) {
     reportUnknownFunction(r, context, e);
     return;
@@ -180,7 +180,7 @@ function resolveCall(r: NameResolver, context: NameContext, e: ast.ExprNode<"cal
       checkBuiltinCount(r, e, symbol);
       return;
     case "macro":
-      r.report(macroAsValue(e.span, symbol));
+      resolveMacroResult(r, context, e, symbol);
       return;
     case "action":
     case "process":

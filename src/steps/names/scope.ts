@@ -73,6 +73,8 @@ export class NameResolver {
   readonly patternNames = new Map<BindingSymbol, PatternPlace>();
   readonly doubtfulNames = new Map<BindingSymbol, DoubtfulName>();
   readonly almostVariants = new Map<BindingSymbol, ReadonlyMap<string, AnySymbol | undefined>>();
+  /** See `placesForMacros`. */
+  readonly macroPlaces = new Set<ast.Expr>();
   readonly nestedCalls = new Map<ast.Expr, ProcedureSymbol>();
   readonly lostNames = new Map<BindingSymbol, Diagnostic>();
   /** Symbols that share their name with another one. That is reported, and a use may mean either of them. */

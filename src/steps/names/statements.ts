@@ -3,7 +3,15 @@ import { suggest } from "../../base/suggest.js";
 import { callWithoutParentheses, noResult, temporaryPassed } from "../errors/calls.js";
 import { branchNamedLikeValue, crashMisplaced, crashTwice } from "../errors/crashes.js";
 import { unknownMacro } from "../errors/imports.js";
-import { assignedFromOutside, notAChannel, notAssignable, targetNotAssignable, unknownName } from "../errors/names.js";
+import {
+  assignedFromOutside,
+  macroAsValue,
+  misplacedMacro,
+  notAChannel,
+  notAssignable,
+  targetNotAssignable,
+  unknownName,
+} from "../errors/names.js";
 import { quote, shortText } from "../errors/quote-expression.js";
 import { gotoUnknown, nameAcrossLabel } from "../errors/steps.js";
 import { processUse } from "../errors/suggested-uses.js";
@@ -15,6 +23,7 @@ import { emptyParentheses } from "../syntax/errors.js";
 import { unknownStatement } from "../syntax/statement-kinds.js";
 import { rootOf, statementExpressions } from "../syntax/visit.js";
 import { checkArgumentCount, resolveBinders, resolveExpression } from "./expressions.js";
+import { hasResult, placesForMacros } from "./macro-results.js";
 import { resolveCondition, resolvePattern, resolveSelectingPattern, withCondition, withPattern } from "./patterns.js";
 import { checkLabel, processIn, resolveProcess } from "./processes.js";
 import { bind, labelSinceBinding, type NameContext, type NameResolver, nestedContext, passLabel } from "./scope.js";
@@ -37,6 +46,8 @@ export function resolveBlock(r: NameResolver, context: NameContext, block: ast.B
 
 function resolveStatement(r: NameResolver, context: NameContext, s: ast.Statement): void {
   const call = r.calls.get(s);
+  // The initial value of a procedure's local belongs to its frame.
+  if (s.kind !== "var" || !r.flags.get(s.name)?.isLasting) for (const e of placesForMacros(s)) r.macroPlaces.add(e);
   if (call !== undefined) resolveProcedureCall(r, context, call);
   else if ("value" in s && s.value !== undefined) resolveExpression(r, context, s.value);
   switch (s.kind) {
@@ -242,6 +253,25 @@ function resolveMacro(r: NameResolver, context: NameContext, use: ast.StatementN
   checkArgumentCount(r, use, symbol);
   if (use.hasEmptyParentheses && symbol.declaration.parameters.length === 0)
     r.report(emptyParentheses(use.span, symbol.name));
+}
+
+/** Resolves the use of a macro in an expression. */
+export function resolveMacroResult(
+  r: NameResolver,
+  context: NameContext,
+  use: ast.ExprNode<"call" | "name">,
+  macro: MacroSymbol,
+): void {
+  if (use.kind === "call") resolveArguments(r, context, use, macro);
+  if (!hasResult(macro.declaration)) r.report(macroAsValue(use.span, macro));
+  else if (!r.macroPlaces.has(use)) r.report(misplacedMacro(use, macro));
+  else {
+    const given = use.kind === "call" ? use.arguments : [];
+    r.symbolOf.set(use.kind === "call" ? use.callee : use, macro);
+    checkArgumentCount(r, { span: use.span, arguments: given }, macro);
+    if (use.kind === "call" && given.length + macro.declaration.parameters.length === 0)
+      r.report(emptyParentheses(use.span, macro.name));
+  }
 }
 
 /** Resolves the part of a statement that runs before the procedure does. */

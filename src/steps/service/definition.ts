@@ -2,7 +2,7 @@ import { rangeOf } from "../../base/editor/positions.js";
 import type { DocumentLink, Location } from "../../base/editor/protocol.js";
 import type { Source, Span } from "../../base/source.js";
 import { isAbsolutePath, normalizePath } from "../../base/sources/paths.js";
-import { isInSync, SYNC_FILE, SYNC_TEXT } from "../modules/sync.js";
+import { isBuiltInText, isInSync } from "../modules/sync.js";
 import { referencesAmong } from "../syntax/references.js";
 import { resolveUri, type SpecDocument } from "./document.js";
 import { declaringFile } from "./hover.js";
@@ -17,7 +17,7 @@ export function definitionAt(document: SpecDocument, offset: number): Location |
     const target = resolveUri(uri, file.path);
     const start = { line: 0, character: 0 };
     const isRead = analysis.resolved.files.some(
-      ({ path, text }) => resolveUri(uri, path) === target && text !== SYNC_TEXT,
+      ({ path, text }) => resolveUri(uri, path) === target && !isBuiltInText(text),
     );
     return isRead ? { uri: target, range: { start, end: start } } : undefined;
   }
@@ -29,8 +29,7 @@ export function definitionAt(document: SpecDocument, offset: number): Location |
 /** Returns the paths after `import` and `refines`, each with the URI of its file. */
 export function linksIn({ analysis, source, uri }: SpecDocument): readonly DocumentLink[] {
   const isBuiltIn = (path: string): boolean =>
-    normalizePath(path) === SYNC_FILE &&
-    analysis.resolved.files.some((file) => file.path === SYNC_FILE && file.text === SYNC_TEXT);
+    analysis.resolved.files.some((file) => file.path === normalizePath(path) && isBuiltInText(file.text));
   return referencesAmong(analysis.parsed.tokens)
     .filter(({ path }) => path !== "" && !isAbsolutePath(path) && !isBuiltIn(path))
     .map(({ path, span: { start, end } }) => ({

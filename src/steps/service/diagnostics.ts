@@ -5,7 +5,7 @@ import { proposeFixes } from "../../base/editor/propose-fixes.js";
 import type { CodeAction, EditorDiagnostic, Location } from "../../base/editor/protocol.js";
 import type { Source, Span } from "../../base/source.js";
 import { fixOf } from "../errors/fixes.js";
-import { SYNC_TEXT } from "../modules/sync.js";
+import { isBuiltInText } from "../modules/sync.js";
 import { specOfPart } from "../syntax/references.js";
 import { type Analysis, resolveUri, type SpecDocument } from "./document.js";
 import { importOf, isImported } from "./imports.js";
@@ -34,7 +34,7 @@ export function editorDiagnostics(
       range: rangeOf(table, importOf(path, table) ?? START),
       message: `${path}:${source.lineOf(span.start)}: ${shown.message}`,
       relatedInformation: [cause, ...(shown.relatedInformation ?? [])].filter(
-        ({ location }) => source.text !== SYNC_TEXT || location.uri !== cause.location.uri,
+        ({ location }) => !isBuiltInText(source.text) || location.uri !== cause.location.uri,
       ),
     };
   });
@@ -48,7 +48,7 @@ export function importedDiagnostics(
 ): Readonly<Record<string, readonly EditorDiagnostic[]>> {
   const byFile = table.others.flatMap(({ source, path = "" }) => {
     const own = found.filter((each) => each.source === source).map((each) => inOwnFile(each, table, uri));
-    return own.length === 0 || source.text === SYNC_TEXT ? [] : [[resolveUri(uri, path), own]];
+    return own.length === 0 || isBuiltInText(source.text) ? [] : [[resolveUri(uri, path), own]];
   });
   return Object.fromEntries(byFile);
 }
@@ -56,7 +56,7 @@ export function importedDiagnostics(
 /** True if a diagnostic is in another file of the spec, or in a file that only those import. */
 export function isLeftToParts({ source }: Diagnostic, table: Source): boolean {
   // The built-in file has no place of its own.
-  const path = source && source.text !== SYNC_TEXT ? pathOf(source, table) : undefined;
+  const path = source && !isBuiltInText(source.text) ? pathOf(source, table) : undefined;
   return path !== undefined && !isImported(path, table);
 }
 
@@ -74,7 +74,7 @@ function inOwnFile(diagnostic: Diagnostic, table: Source, uri: string): EditorDi
   };
   const related = notes.map((note) => {
     const file = note.source ?? source;
-    const isKnown = file.text === table.text || (pathOf(file, table) !== undefined && file.text !== SYNC_TEXT);
+    const isKnown = file.text === table.text || (pathOf(file, table) !== undefined && !isBuiltInText(file.text));
     return { location: note.span && isKnown ? locate(file, note.span) : locate(source, span), message: note.message };
   });
   return {

@@ -86,7 +86,7 @@ const LITERALS = ["true", "false", "none", "bool", "int"];
  * @param start where the word begins that is being written
  */
 export function expectedAt(before: readonly Token[], source: Source, start: number): Expected {
-  if (before[0]?.text === "atomic" && before[1]?.text === "procedure")
+  if (before[0]?.text === "atomic" && ["procedure", "def"].includes(before[1]?.text ?? ""))
     return expectedAt(before.slice(1), source, start);
   const last = before.at(-1)?.text ?? "";
   const kind = before.find(({ text }) => !MODIFIERS.includes(text))?.text ?? "";

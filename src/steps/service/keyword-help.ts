@@ -93,6 +93,7 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["up, up to", "`up to n` bounds the search to n, for safe registers whose integers have no upper bound."],
   ["except", "`except x`: the variable x is only bookkeeping. Its accesses take no steps, and its writes never wait."],
   ["atomic", "`atomic P.L`: the real machine runs the step from L as one instruction. `atomic x`: x never flickers."],
+  ["atomic def", "Under `memory`, the body of an `atomic def` is one access, like a compare-and-swap instruction."],
   ["atomic procedure", "`memory` leaves each step of an `atomic procedure` whole. Others can run between these steps."],
   ["fence, before", "`fence before P.L`: the step from L starts only after the writes of P have reached memory."],
   ["deadlock", "The model expects a deadlock: a state without an enabled step, in which the system may not stop."],

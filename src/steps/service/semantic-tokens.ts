@@ -152,7 +152,7 @@ function linearizablePhrases({ declarations }: ast.Spec): readonly ast.Node[] {
 
 function memoryPhrases({ declarations }: ast.Spec): readonly ast.Node[] {
   return declarations.flatMap((d): readonly ast.Node[] => {
-    if (d.kind === "procedure" && d.isAtomic) return [{ span: { start: d.span.start, end: d.name.span.start } }];
+    if ("isAtomic" in d) return [{ span: { start: d.span.start, end: d.name.span.start } }];
     return d.kind === "model" && d.memory ? [...d.memory, ...namesAfterWithin(d)] : [];
   });
 }

@@ -12,7 +12,7 @@ export function statementKeywordsAt(d: ast.Declaration | undefined, offset: numb
       case "continue":
         return around.some(({ kind }) => kind === "while" || kind === "for");
       case "return":
-        return d?.kind === "procedure";
+        return d?.kind === "procedure" || d?.kind === "macro";
       case "while":
       case "goto":
         return d?.kind !== "action" && d?.kind !== "init" && d?.kind !== "macro";

@@ -124,8 +124,12 @@ export interface DefDeclaration extends Declared {
 /** `def Crash(s: S) { up[s] := false }`: statements that `Crash(s)` runs within its step. */
 export interface MacroDeclaration extends Declared {
   readonly kind: "macro";
+  /** Present for `atomic def`: under `memory`, its body is one access. */
+  readonly isAtomic?: true;
   readonly name: Name;
   readonly parameters: readonly Parameter[];
+  /** Without it, a body with `return` has a result of an inferred type. */
+  readonly result?: TypeExpr;
   readonly body: Block;
 }
 

@@ -145,17 +145,20 @@ intercept("loopExit", ({ inputStream }, match) => {
   return match() && !declared?.has(inputStream.source.slice(start, inputStream.pos));
 });
 
-/** The rule of the `return` that the surrounding procedure takes. */
+/** The rule of the `return` that the surrounding procedure or macro takes. */
 let returnRule: string | undefined;
+
+for (const rule of ["Statement_result", "Statement_return"])
+  intercept(rule, (_, match) => returnRule === rule && match());
 
 for (const [body, statement] of [
   ["ProcedureBody_result", "Statement_result"],
   ["ProcedureBody_plain", "Statement_return"],
+  ["MacroBody", "Statement_result"],
 ] as const) {
-  intercept(statement, (_, match) => returnRule === statement && match());
   intercept(body, (_, match) => {
     const outer = returnRule;
-    returnRule = statement;
+    returnRule = body === "MacroBody" && declared?.has("return") ? undefined : statement;
     try {
       return match();
     } finally {
@@ -223,10 +226,13 @@ export function withMacros<T>(macros: ReadonlySet<string>, parse: () => T): T {
   }
 }
 
+/** After these, a `{` begins a type and no block. */
+export const BEFORE_RECORD_TYPE: readonly string[] = [":", "->", "of", "returns"];
+
 /** Words before a name that may be declared with statements. Recovery replaces those of other languages. */
 const DECLARING: ReadonlySet<string> = new Set(["def", "macro", "inline"]);
 
-/** Returns the names that a `{` follows, directly or after their parameters, and those of procedures and imports. */
+/** Returns the names that a `{` follows, after any parameters and result, and those of procedures and imports. */
 export function macrosIn(tokens: readonly Token[]): ReadonlySet<string> {
   const imports = referencesAmong(tokens).filter(({ kind }) => kind !== "refines");
   const macros = new Set(imports.map(({ alias }) => importedMacros(alias)));
@@ -241,17 +247,19 @@ export function macrosIn(tokens: readonly Token[]): ReadonlySet<string> {
   let name: string | undefined;
   let depth = 0;
   let before = "";
+  let isInResult = false;
   for (const { kind, text } of tokens) {
     if (kind === "word" && DECLARING.has(before)) {
       // The name itself may be one of these words.
-      [name, depth, before] = [text, 0, ""];
+      [name, depth, before, isInResult] = [text, 0, "", false];
       continue;
     }
-    if (text === "(") depth += 1;
-    else if (text === ")") depth -= 1;
+    if (text === "(" || (text === "{" && (depth > 0 || BEFORE_RECORD_TYPE.includes(before)))) depth += 1;
+    else if (text === ")" || text === "}") depth -= 1;
     else if (name !== undefined && depth === 0) {
       if (text === "{") macros.add(name.normalize());
-      name = undefined;
+      isInResult ||= text === ":";
+      if (!isInResult || text === "{" || text === "=") name = undefined;
     }
     before = text;
   }

@@ -140,7 +140,7 @@ export const DECLARING: ReadonlySet<string> = new Set(
 export const SECOND_WORDS: ReadonlyMap<string, readonly string[]> = new Map([
   ["fair", ["action", "process"]],
   ["strongly", ["fair"]],
-  ["atomic", ["procedure"]],
+  ["atomic", ["procedure", "def"]],
   ["fairness", ["weak", "strong"]],
   ["inductive", ["invariant"]],
   ["step", ["invariant", "refines"]],

@@ -432,10 +432,9 @@ function typesInHead(d: ast.Declaration): readonly ast.TypeExpr[] {
     case "type":
       return [d.definition];
     case "def":
+    case "macro":
     case "procedure":
       return definedOnly([...d.parameters.map(({ type }) => type), d.result]);
-    case "macro":
-      return definedOnly(d.parameters.map(({ type }) => type));
     case "process":
       return d.locals.map((local) => local.type);
     case "channel":

@@ -1,5 +1,6 @@
 import { shortText } from "../errors/quote-expression.js";
 import { mismatch } from "../errors/types.js";
+import { hasResult } from "../names/macro-results.js";
 import type { DefinitionSymbol, MacroSymbol, ProcedureSymbol, ProcessSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { memoryBoundsOf } from "../syntax/memory.js";
@@ -222,14 +223,11 @@ export function inferParameters(
 }
 
 function inferBody(t: Inference, d: ast.DefDeclaration | ast.MacroDeclaration | ast.ProcedureDeclaration): Type {
-  if (d.kind === "procedure") {
-    const type = d.result === undefined ? ERROR_TYPE : inferAnnotation(t, d.result);
+  if (d.kind !== "def") {
+    const undeclared = d.kind === "macro" && hasResult(d) ? t.fresh() : ERROR_TYPE;
+    const type = d.result === undefined ? undeclared : inferAnnotation(t, d.result);
     inferBlock(t, d.body, { name: d.name.text, type });
     return type;
-  }
-  if (d.kind === "macro") {
-    inferBlock(t, d.body);
-    return ERROR_TYPE;
   }
   return checkDeclared(t, d.body, d.result && inferAnnotation(t, d.result), (is) => `\`${d.name.text}\` is ${is}`);
 }

@@ -161,6 +161,7 @@ function inferName(t: Inference, e: ast.ExprNode<"name">): Type {
     case "channel":
       return stateTypeOf(symbol, t) ?? ERROR_TYPE;
     case "definition":
+    case "macro":
       return inferUse(t, e, symbol, []);
     case "binding":
       return t.bindingType.get(symbol) ?? ERROR_TYPE;
@@ -178,6 +179,7 @@ function inferCall(t: Inference, e: ast.ExprNode<"call">, hint: Type | undefined
       return inferUse(t, e, symbol, e.arguments);
     case "variant":
       return inferVariant(t, symbol, e.arguments);
+    case "macro":
     case "procedure": {
       const result = inferUse(t, e, symbol, e.arguments);
       for (const argument of varArgumentsOf(e, symbol)) requireAssignable(t, argument);

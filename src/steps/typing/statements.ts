@@ -18,7 +18,7 @@ import { inferAnnotation } from "./type-annotations.js";
 import type { Type } from "./typed-spec.js";
 import { BOOL, ERROR_TYPE, INT, setOf, unbounded } from "./unify.js";
 
-/** The result of the surrounding procedure. */
+/** The result of the surrounding procedure or macro. */
 interface Result {
   readonly name: string;
   readonly type: Type;

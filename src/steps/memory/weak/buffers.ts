@@ -5,7 +5,7 @@ import type { Action, Binder, Block, Expr, StatementNode, Type } from "../../../
 import { memberBinders } from "../../../typed/ir/steps.js";
 import { hasPart, statementsIn, withChildren } from "../../../typed/ir/visit.js";
 import type { Model } from "../../model.js";
-import { isAmong } from "../accesses.js";
+import { isAmong, withoutAtomicAccesses } from "../accesses.js";
 import { type Cells, type Place, withKeys } from "../cells.js";
 import type { MemorySettings } from "../settings.js";
 import type { ProcessStore, Store } from "../store.js";
@@ -49,7 +49,8 @@ export class Buffers implements Store {
 
   /** Returns the places whose writes can wait. Only a crash assigns several cells at once. */
   #targetsOf(process: number): readonly Place[] {
-    return present(this.cells.model.processes[process]).labels.flatMap(({ body, isAtomic }, label) => {
+    return present(this.cells.model.processes[process]).labels.flatMap(({ body: whole, isAtomic }, label) => {
+      const body = withoutAtomicAccesses(whole);
       const ofStep = new Set(statementsIn(withoutCrash(body)));
       const isDirect = isAtomic || isAmong(this.settings.atomic, process, label);
       return statementsIn(body).flatMap((write) => {

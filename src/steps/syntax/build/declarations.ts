@@ -222,12 +222,14 @@ export const declarations: EverystepActionDict<Declaration> = {
       ...baseOf(this),
     };
   },
-  Macro(_def, name, parameters, body) {
+  Macro(mark, _def, name, parameters, result, body) {
     return {
       kind: "macro",
+      ...(mark.numChildren > 0 && { isAtomic: true }),
       name: nameOf(name),
       parameters: parametersOf(parameters),
-      body: blockOf(body),
+      ...(result.numChildren > 0 && { result: typeOf(result.child(0)) }),
+      body: blockOf(body.child(1)),
       ...baseOf(this),
     };
   },

@@ -55,8 +55,9 @@ function declarationDoc(declaration: Declaration, ctx: PrintContext): Doc {
     case "def":
       return defDoc(declaration, ctx);
     case "macro": {
-      const { name, parameters, body } = declaration;
-      return [`def ${name.text}`, parametersDoc(parameters, ctx), " ", blockGroup(body, ctx)];
+      const { isAtomic, name, parameters, result, body } = declaration;
+      const head = [`${isAtomic ? "atomic " : ""}def ${name.text}`, parametersDoc(parameters, ctx)];
+      return [head, result ? [": ", typeDoc(result, ctx)] : "", " ", blockGroup(body, ctx)];
     }
     case "action": {
       const { fairness, name, parameters, within, says, body } = declaration;

@@ -1,4 +1,5 @@
 import { isReserved } from "../errors.js";
+import { BEFORE_RECORD_TYPE } from "../grammar.js";
 import { STATEMENT_KEYWORDS } from "../statement-kinds.js";
 import { lineBefore, nestingOf, type Token } from "../tokens.js";
 import { skip } from "./exact-rewrites.js";
@@ -58,7 +59,6 @@ function kindOf(
     return [":=", "="].includes(each) && !isOwn(target);
   });
   const isIndented = words[0] === ":";
-  if (assigns && open > afterParameters && words.includes("return")) return "procedure";
   if (["macro", "inline"].includes(word) || (word === "def" && !isIndented)) return undefined;
   if (assigns || words.includes("send")) return "macro";
   return word !== "def" && afterParameters > keyword + 4 && words.includes("return") ? "definition" : undefined;
@@ -79,7 +79,7 @@ function headAt(text: string, tokens: readonly Token[], keyword: number): Head |
       const next = tokens.findIndex((token, at) => token.kind === "end" || isOutdented(token, at));
       return { first, keyword, name, afterParameters, open, close: next - 1 };
     }
-    const isRecord = [":", "->", "of", "returns"].includes(textAt(open - 1));
+    const isRecord = BEFORE_RECORD_TYPE.includes(textAt(open - 1));
     if (textAt(open) === "{" && !isRecord)
       return { first, keyword, name, afterParameters, open, close: skip(tokens, open) - 1 };
     if (["=", "==", ":="].includes(textAt(open)) || isFirstOnLine(open)) break;

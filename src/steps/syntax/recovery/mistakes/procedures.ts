@@ -147,13 +147,17 @@ export function misplacedReturns(failure: ParseFailure): readonly Repair[] {
     return repair(`\`${head.name}\` has a result, so its \`return\` needs a value`, hint, insert(span.end, " none "));
   }
   const owner = failure.head?.text ?? "";
-  const isMacro = owner === "def" && (!hasValue(failure, at) || failure.tokens.some(({ text }) => text === ":="));
+  const isMacro = ["def", "atomic"].includes(owner) && !hasValue(failure, at);
   if (at < -1 || failure.depth === 0 || !(isMacro || ["process", "action", "init"].includes(owner))) return [];
   const inStep = hasValue(failure, at)
-    ? "assign the value to a variable, or to a `var` parameter of a `def`"
+    ? "assign the value to a variable"
     : "to leave out the rest of the step, put that rest into an `if` or its `else`";
   const hint = owner === "process" ? "to end the process, write `goto done`" : inStep;
-  return repair("`return` is allowed only in a procedure", hint, replace({ start: span.start, end }, "skip"));
+  return repair(
+    "`return` is allowed only in a procedure, or with a value in a macro",
+    hint,
+    replace({ start: span.start, end }, "skip"),
+  );
 }
 
 /** `call f(x)`, `await f(x)`, `y = f(x)`, and `f` without parentheses. */

@@ -1,6 +1,7 @@
 import { error } from "../../../../base/diagnostic.js";
 import type { Span } from "../../../../base/source.js";
 import * as errors from "../../errors.js";
+import { BEFORE_RECORD_TYPE } from "../../grammar.js";
 import { STATEMENT_KEYWORDS } from "../../statement-kinds.js";
 import { lineBefore, lineEnd, nestingOf, type Token } from "../../tokens.js";
 import { insert, type ParseFailure, type Repair, remove, replace } from "../parse-failure.js";
@@ -214,11 +215,13 @@ export function valuesInBraces(failure: ParseFailure): readonly Repair[] {
   const name = tokens.indexOf(head) + 1 - index;
   const afterParameters = (failure.at(name + 1).text === "(" ? (failure.partner(name + 1) ?? name) : name) + 1;
   const hasResultType = failure.at(afterParameters).text === ":";
-  const open = hasResultType ? 0 : afterParameters;
+  const isBody = (at: number) => failure.at(at).text === "{" && !BEFORE_RECORD_TYPE.includes(failure.at(at - 1).text);
+  let open = afterParameters;
+  while (hasResultType && open < 0 && !isBody(open) && failure.at(open).text !== "=") open++;
   const close = failure.at(open).text === "{" ? failure.partner(open) : undefined;
   if (close === undefined || open > 0 || close < 0) return [];
   const body = tokens.slice(index + open + 1, index + close).map(({ text }) => text);
-  if (!hasResultType && body.some((_, at) => isOfStatement(failure, open + 1 + at))) return [];
+  if (body.some((_, at) => isOfStatement(failure, open + 1 + at))) return [];
   const { text } = failure.at(name);
   const failsAtReturn = [failure.at(-1), failure.token].some((each) => each.text === "return");
   const code = failsAtReturn && body[0] !== "if" ? "E0135" : "E0132";
