@@ -33,3 +33,11 @@ export function withBitOperators(found: readonly Diagnostic[], typed: TypedSpec,
     return { ...each, message: "Everystep has no bit operators", hint };
   });
 }
+
+/** Without types, `&` and `|` can be meant either way. */
+export function withPossibleBitOperators(found: readonly Diagnostic[], source: Source): readonly Diagnostic[] {
+  return found.map((each) => {
+    if (each.code !== "E0107" || each.span === undefined || !["&", "|"].includes(source.slice(each.span))) return each;
+    return { ...each, hint: "that is for conditions; Everystep has no bit operators, so store flags in a set" };
+  });
+}

@@ -17,6 +17,7 @@ import { lineNumbers } from "./mistakes/line-numbers.js";
 import { linearizableClaims } from "./mistakes/linearizable.js";
 import { memoryLines } from "./mistakes/memory.js";
 import { narratedSteps } from "./mistakes/narrated-steps.js";
+import { otherBases } from "./mistakes/other-bases.js";
 import {
   foreignCalls,
   malformedProcedures,
@@ -230,6 +231,7 @@ function lineAt(failure: ParseFailure, index: number): readonly Token[] {
 /** Tables of phrases, and code for what no pattern of tokens describes. Where two get equally far, the first wins. */
 const RULES: readonly (readonly string[] | ((failure: ParseFailure) => readonly Repair[]))[] = [
   runLines,
+  otherBases,
   lineNumbers,
   OPTIONAL_TYPES,
   reservedWordsDeclared,

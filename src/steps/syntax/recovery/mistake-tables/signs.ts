@@ -58,6 +58,8 @@ export const SIGNS: readonly string[] = [
   // Names, numbers and strings
   "6= # != # when n 6= 1 # E0107 write `!=`, not `6=`, which is how some PDF files copy `≠`",
   "1.1 # 0 # n := 1.5 # E0120 numbers are integers; there are no decimals",
+  "$p «~. ~1» # $p # n := pair.0 # E0120 the parts of a tuple have no numbers # " +
+    "name them: `let (first, _) = $p`, or in an expression `let (first, _) = $p: first`",
   "1 ~x # x # var 2nd: T = 1 # E0118",
   "_ ~x/1/_ # x # var _n: T = 1 # E0118",
   "$w=spec/const/type/var/def/action/process/channel/invariant/property/reachable/show/model/let «$a ~- ~x» # " +
