@@ -120,7 +120,7 @@ function createSourceCompiler(file: Source, read: CompileOptions["read"], origin
     const { repaired, diagnostics } = parsed;
     const errors =
       repaired === undefined
-        ? withPossibleBitOperators(diagnostics, file)
+        ? withPossibleBitOperators(diagnostics)
         : errorsInRepairedSpec(repaired, file, diagnostics);
     const wrong = toCompilation(undefined, [], file, errors);
     return () => wrong;

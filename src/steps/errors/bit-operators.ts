@@ -35,9 +35,9 @@ export function withBitOperators(found: readonly Diagnostic[], typed: TypedSpec,
 }
 
 /** Without types, `&` and `|` can be meant either way. */
-export function withPossibleBitOperators(found: readonly Diagnostic[], source: Source): readonly Diagnostic[] {
+export function withPossibleBitOperators(found: readonly Diagnostic[]): readonly Diagnostic[] {
   return found.map((each) => {
-    if (each.code !== "E0107" || each.span === undefined || !["&", "|"].includes(source.slice(each.span))) return each;
+    if (!/^write `(and|or)`, not `[&|]`$/.test(each.message)) return each;
     return { ...each, hint: "that is for conditions; Everystep has no bit operators, so store flags in a set" };
   });
 }
