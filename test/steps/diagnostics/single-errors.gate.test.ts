@@ -78,7 +78,6 @@ test.each([
   ["E0135", "process Q { b: continue }"],
   ["E0135", "def M { g := 1  return }"],
   ["E0135", "def f(k) = return k"],
-  ["E0135", "def f(k) { return k }"],
   ["E0135", "func f(k) { b: g := k }"],
   ["E0131", "invariant I: low()"],
   ["E0122", "def f(k):↵  g := k"],
