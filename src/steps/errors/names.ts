@@ -88,7 +88,7 @@ export function unknownType(name: ast.Name, suggestion: string | undefined, isAl
     return error("E0204", name.span, `\`${name.text}\` is an option of a channel, not a type`, {
       hint: `write it after the type of the messages: \`channel c of T, ${name.text}\``,
     });
-  const enumeration = `for an enumeration with one variant, write \`| ${name.text}\`; for more, \`${name.text} | other\``;
+  const enumeration = `for one variant, write \`| ${name.text}\`; for more, \`${name.text} | other\``;
   const declare = `declare it with its values, as in \`type ${name.text} = 1..2\` or \`type ${name.text} = a | b\``;
   return error("E0204", name.span, `there is no type \`${name.text}\``, {
     hint: didYouMean(suggestion, name.text) ?? (isAlone ? enumeration : declare),

@@ -1,3 +1,4 @@
+import { hasResult } from "../names/macro-results.js";
 import type { CompletionItem } from "../../base/editor/protocol.js";
 import { characterAt, isInside } from "../../base/source.js";
 import { builtins, FLUSHED, hidesBuiltin, NOW } from "../names/builtin-names.js";
@@ -358,11 +359,15 @@ class Completion {
     return caller === undefined ? [] : procedures.filter((procedure) => procedure !== caller);
   }
 
-  /** A call is the whole value of its statement. */
+  /** The call of a procedure is the whole value of its statement. A macro can also begin a condition. */
   #callsWithResult(): readonly CompletionItem[] {
     const before = this.analysis.parsed.tokens.findLast(({ span }) => span.start < this.start);
     const procedures = [":=", "=", "return"].includes(before?.text ?? "") ? this.#callable() : [];
-    return procedures.filter(({ declaration }) => declaration.result !== undefined).map(itemOf);
+    const mayUseMacro = /^(:?=|\(|return|if|while|when|match|not|and|or)$/.test(before?.text ?? "");
+    const isInStep = ["action", "process", "procedure", "macro", "init"].includes(this.#declaration()?.kind ?? "");
+    const visible = mayUseMacro && isInStep ? visibleNames(this.analysis.resolved) : [];
+    const macros = visible.filter((symbol) => symbol.kind === "macro" && hasResult(symbol.declaration));
+    return [...procedures.filter(({ declaration }) => declaration.result !== undefined), ...macros].map(itemOf);
   }
 
   #pathParts(name: string, path: string): readonly CompletionItem[] {

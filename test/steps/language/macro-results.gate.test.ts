@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { Source } from "../../../src/base/source.js";
 import { check, compile } from "../../../src/index.js";
 import { interpret } from "../../../src/steps/engine.js";
+import { createLanguageService } from "../../../src/steps/service/service.js";
 import { format } from "../../../src/steps/syntax/print.js";
 import { branchesText, modelOf, onlyInitial, successorsOf } from "../../support/spec.js";
 
@@ -117,6 +118,30 @@ describe("the result of a macro", () => {
     ["procedure f() { a: skip }  process P { s: f()  if cas(x, 0, 1) { goto s } }", "E0519"],
   ])("is refused in %s", (text, code) => {
     expect(compile(HEAD + text).diagnostics.map((each) => each.code)).toEqual([code]);
+  });
+
+  it.each([2, 3])("can be an instant, with a beat within %i", async (bound) => {
+    const outcomeOf = async (read: string) => {
+      const text = `spec T  import "atomics.steps"  var last: time = now  var late: bool = false
+        action Beat within ${bound} { let before = ${read}  if now - before > 2 { late := true } }
+        invariant OnTime: not late`;
+      const { counts, claims } = await check(modelOf(text), { continue: true });
+      return [counts.states, claims.find(({ name }) => name === "OnTime")?.status];
+    };
+    const expected = await outcomeOf("last  last := now");
+    expect(expected[1]).toBe(bound === 2 ? "holds" : "fails");
+    expect(await outcomeOf("swap(last, now)")).toEqual(expected);
+  });
+
+  it("is known to the editor", () => {
+    const [service, uri] = [createLanguageService(), "file:///specs/edited.steps"];
+    const lines = ["spec T", "var x: 0..3 = 0", "atomic def take(var w): int { w := 0  return 1 }", "action A {", "x := take(x) }"];
+    service.open(uri, lines.join("\n"));
+    const use = { line: 4, character: 6 };
+    expect(JSON.stringify(service.hover(uri, use))).toContain("atomic def take(var w): int");
+    const renaming = service.rename(uri, use, "other");
+    expect("changes" in renaming ? renaming.changes?.[uri] : renaming).toHaveLength(2);
+    expect(JSON.stringify(service.completion(uri, use))).toContain('"take"');
   });
 
   it("is kept by `fmt`", () => {

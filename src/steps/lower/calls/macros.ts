@@ -1,5 +1,6 @@
 import { present } from "../../../base/present.js";
 import type * as ir from "../../../typed/ir/ir.js";
+import { unwrapped } from "../../../typed/ir/ir.js";
 import { hasPart } from "../../../typed/ir/visit.js";
 import { hasResult } from "../../names/macro-results.js";
 import type { BindingSymbol } from "../../names/symbols.js";
@@ -98,7 +99,9 @@ export function expandMacro(use: Use, place: Place, context: Context): ir.Block 
     });
     const { result } = lookUp(asKind(context.symbol(name), "macro"), context.typed.signature);
     const type = hasResult(macro) ? context.concrete(result) : undefined;
-    const cell = type && resultCell(macro.name, macro.result ? type : withAnyBounds(type), context);
+    // An inferred range is no promise, but an inferred `time` is.
+    const isExact = macro.result !== undefined || (type !== undefined && "instant" in unwrapped(type));
+    const cell = type && resultCell(macro.name, isExact ? type : withAnyBounds(type), context);
     const jumps = jumpsOf(macro.body.statements).filter((jump) => jump !== macro.body.statements.at(-1));
     // An error about guest code belongs to the use, where a label can stand.
     const then = withFlag(jumps[0], { ...place, guest: undefined, loops: [] }, context, (hasReturned, inner) =>
