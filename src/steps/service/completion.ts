@@ -1,9 +1,9 @@
-import { hasResult } from "../names/macro-results.js";
 import type { CompletionItem } from "../../base/editor/protocol.js";
 import { characterAt, isInside } from "../../base/source.js";
 import { builtins, FLUSHED, hidesBuiltin, NOW } from "../names/builtin-names.js";
 import { followWrittenPath } from "../names/label-paths.js";
 import { isLinearizable } from "../names/linearizable.js";
+import { hasResult } from "../names/macro-results.js";
 import type { AnySymbol, ProcedureSymbol, ResolvedSpec, Routine } from "../names/symbols.js";
 import { isTimed } from "../names/time.js";
 import type * as ast from "../syntax/ast.js";

@@ -135,7 +135,13 @@ describe("the result of a macro", () => {
 
   it("is known to the editor", () => {
     const [service, uri] = [createLanguageService(), "file:///specs/edited.steps"];
-    const lines = ["spec T", "var x: 0..3 = 0", "atomic def take(var w): int { w := 0  return 1 }", "action A {", "x := take(x) }"];
+    const lines = [
+      "spec T",
+      "var x: 0..3 = 0",
+      "atomic def take(var w): int { w := 0  return 1 }",
+      "action A {",
+      "x := take(x) }",
+    ];
     service.open(uri, lines.join("\n"));
     const use = { line: 4, character: 6 };
     expect(JSON.stringify(service.hover(uri, use))).toContain("atomic def take(var w): int");
