@@ -3,7 +3,7 @@ import { callError } from "./call-error.js";
 import { type Diagnostic, error } from "./diagnostic.js";
 import type { Span } from "./source.js";
 
-/* Refusals of a model with `memory` or time, whose states have hidden parts, and whose steps are not the written ones. */
+/* Refusals of a model with `memory` or time, whose states have hidden parts, and whose steps are rewritten. */
 
 const USE_WHOLE_STEPS = "choose or add one, like `model whole { }`, which assumes that each step is atomic";
 

@@ -62,6 +62,8 @@ class FailureExplainer {
       case "leadsTo":
         return this.#leadsTo(clause.left, clause.right, from);
       case "implies":
+        // The premise that time goes on has no text.
+        if (clause.left.text === "") return this.explain(clause.right, from);
         return [...this.#explainTrue(clause.left, from), ...this.explain(clause.right, from)];
       case "and":
         return this.explain(this.#isFalse(clause.left, from) ? clause.left : clause.right, from);

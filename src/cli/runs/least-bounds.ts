@@ -33,7 +33,7 @@ export function listLeastBounds(model: Outline, trace: Trace): readonly Bounds[]
     const least = findLeast((n) => isWithin(withBound(ofNumbers, axis, n)));
     bounds = withBound(bounds, axis, least);
   }
-  const hasEvents = language.bounding?.splitSteps(model, model, []) !== undefined;
+  const hasEvents = !model.time && language.bounding?.splitSteps(model, model, []) !== undefined;
   return [withLeastNumbers(bounds), ...(hasEvents ? [boundsByEvents(trace)] : [])];
 }
 

@@ -1,10 +1,11 @@
 import { joinList } from "../../base/diagnostic.js";
 import { excerptOf } from "../../engine/outline.js";
-import { type Remark, remarkOn, withRemarks } from "../../engine/remark.js";
+import { isInGroup, type Remark, remarkOn, subjectOf, withoutRemarks, withRemarks } from "../../engine/remark.js";
 import type { Amendment, Doubt, Question } from "../../engine/remarks/doubt.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
 import { TICKS } from "../../steps/names/time.js";
+import { TICK } from "../../steps/time/tick.js";
 import { withHalfTicks } from "../../steps/time/time.js";
 import { faultsOf, hasPassed, listAskedClaims } from "../shared/claims.js";
 
@@ -24,9 +25,12 @@ export const halfTicks: Doubt<Model> = {
         ? `that \`${each.name}\` delivers within ${each.ticks}`
         : `that ${each.name} happens within ${each.ticks}`,
     );
-    const message = `assumes ${clauses.length === 0 ? "nothing about how soon a step happens" : joinList([...new Set(clauses)])}`;
+    const message = `assumes ${joinList([...new Set(clauses)]) || "nothing about how soon a step happens"}`;
     return [remarkOn("whole ticks", { claims, span: tree.spec.name.span, message })];
   },
+  // If nothing ages, time passes without a step.
+  review: (result, { model }) =>
+    withoutRemarks(result, (each) => isInGroup("finding", each) && subjectOf(each) === TICK && !!model.time),
   questions: (first, model) => (first.exact ? askForHalfTicks(first, model) : []),
   sought: "violations between ticks",
 };

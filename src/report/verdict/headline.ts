@@ -207,7 +207,8 @@ function formatHolding(result: CheckResult, style: Style): string {
   if (names.length === 0)
     return `${style.good(style.strong("Holds"))}${ticks && ` for all time,${ticks}`}: every reachable state ${visited}`;
   const states = names.every((name) => assumed.includes(name)) ? "state" : "state inside";
-  return `${style.good(style.strong("Holds within"))} ${within}${ticks && `,${ticks}`}: every reachable ${states} ${visited}`;
+  const scope = ticks ? `${within},${ticks}` : within;
+  return `${style.good(style.strong("Holds within"))} ${scope}: every reachable ${states} ${visited}`;
 }
 
 export function listFailures({ claims, faults }: Pick<CheckResult, "claims" | "faults">): string[] {

@@ -16,7 +16,9 @@ export function declareNow({ typed: { resolved } }: Context): readonly ir.Variab
     { kind: "int", instant: NOW_PLACE },
     { kind: "hidden", labels: [] },
   ] as const;
-  return [{ name: "now", doc: undefined, role: { kind: "variable" }, type, scope, span: resolved.spec.name.span }];
+  // A spec with `within` may still declare a `now` of its own.
+  const name = resolved.globals.has("now") ? "now#0" : "now";
+  return [{ name, doc: undefined, role: { kind: "variable" }, type, scope, span: resolved.spec.name.span }];
 }
 
 export function hasNow({ variables }: Pick<ir.Model, "variables">): boolean {

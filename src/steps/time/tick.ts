@@ -1,9 +1,11 @@
 import { present } from "../../base/present.js";
 import { isTemporary } from "../../typed/ir/analysis/scopes.js";
 import type { Access, Action, Block, Deadline, Expr, Statement } from "../../typed/ir/ir.js";
+import { BOOL } from "../../typed/ir/terms.js";
 import { replaceStatements } from "../../typed/ir/visit.js";
 import { slotsWrittenIn } from "../../typed/program/program.js";
-import { Builder, blockOf } from "../memory/terms.js";
+import { alwaysInvariants } from "../always-invariants.js";
+import { Builder, blockOf, type Callable } from "../memory/terms.js";
 import type { Model } from "../model.js";
 import { Actor, Counter } from "./counters.js";
 import { Guards, isFalse } from "./guards.js";
@@ -41,16 +43,7 @@ export function withTick(model: Model, spans: Spans): { model: Model; deadlines:
     says: undefined,
     span: t.span,
   };
-  const goesOn =
-    isDue && t.node("always", due.type, { operand: t.node("eventually", due.type, { operand: t.not(isDue()) }) });
-  const claims = model.claims.map((claim) => {
-    const right = claim.predicate;
-    if (claim.kind !== "property" || !goesOn || !right) return claim;
-    return {
-      ...claim,
-      predicate: t.at(right.span, () => t.node("implies", due.type, { left: goesOn, right, site: undefined })),
-    };
-  });
+  const claims = isDue ? withPremise(model, isDue, t) : model.claims;
   const { actions, processes } = withCounting(counters, t);
   const losses = model.steppers.filter(({ kind }) => kind === "lose");
   const steppers = [
@@ -63,6 +56,20 @@ export function withTick(model: Model, spans: Spans): { model: Model; deadlines:
     ...model.channels.flatMap(({ delay }) => delay ?? []),
   ];
   return { model: t.complete({ ...model, actions: [...actions, tick], processes, steppers, claims }), deadlines };
+}
+
+/** Limits the properties to the behaviours in which time goes on. Each finite one continues to such a behaviour. */
+function withPremise(model: Model, isDue: Callable, t: Builder): Model["claims"] {
+  const safety = alwaysInvariants(model, [...model.claims.keys()]);
+  return model.claims.map((claim, at) => {
+    const right = claim.predicate;
+    if (!right || (safety.model.claims[at]?.kind !== "property" && !safety.partial.includes(at))) return claim;
+    // An explanation leaves out a part without text.
+    const left = t.at({ start: right.span.start, end: right.span.start }, () =>
+      t.node("always", BOOL, { operand: t.node("eventually", BOOL, { operand: t.not(isDue()) }) }),
+    );
+    return { ...claim, predicate: t.at(right.span, () => t.node("implies", BOOL, { left, right, site: undefined })) };
+  });
 }
 
 /** Lets each step restart its own count, and those of the steps that it disables. */

@@ -35,8 +35,6 @@ interface Queries {
 /** Returns a model without time as it is. */
 export function withTime(model: Model, queries?: Queries): Rewritten {
   try {
-    const abstract = model.claims.find(({ refinement }) => refinement && hasNow(refinement.abstract));
-    if (abstract) throw new Refusal("timedAbstract", abstract);
     return { model: hasNow(model) ? rewrite(model, queries) : model, diagnostics: [] };
   } catch (error) {
     if (error instanceof Refusal) return { model: undefined, diagnostics: [error.diagnostic] };
@@ -67,6 +65,8 @@ export function findRefusalOfTime(
   memory: { readonly span: Span } | undefined,
   every: readonly string[] | undefined,
 ): Diagnostic | undefined {
+  const [refining] = [...resolved.abstracts].find(([, abstract]) => isTimed(abstract)) ?? [];
+  if (refining) return refusalOf("timedAbstract", refining.span);
   const tick = resolved.globals.get(TICK);
   const isStep = tick?.kind === "action" || tick?.kind === "process";
   if (!(memory || every || isStep) || !isTimed(resolved)) return undefined;

@@ -13,7 +13,7 @@ import {
   type Offence,
 } from "../../errors/private-code.js";
 import { findLive, findObserved, type Slots } from "../../reduce/live-locals.js";
-import { hasNow } from "../../time/lower.js";
+import { hasNow, NOW_SLOT } from "../../time/lower.js";
 import { type Context, lookUp } from "../context.js";
 import type { GuestCode } from "../places.js";
 
@@ -65,7 +65,7 @@ export function checkGuestCode(model: ir.Model, context: Context): readonly Join
       code.statement.kind === "var" && each.kind === "assign" && model.variables[each.slot]?.scope?.kind === "named";
     const found = statements.flatMap((statement) =>
       offencesOf(statement, privacy, model).filter(
-        ({ name }) => !(name === "now" && hasNow(model) && mayReadNow(statement)),
+        ({ name }) => !(hasNow(model) && name === model.variables[NOW_SLOT]?.name && mayReadNow(statement)),
       ),
     );
     const offence = found.find(({ kind }) => kind !== "claimed");

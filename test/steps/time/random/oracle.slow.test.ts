@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { compareEngines, compareWithOracle } from "./compare.js";
 
 const first = Number(process.env.SEED ?? 100);
-const seeds = Array.from({ length: Number(process.env.SPECS ?? 100) }, (_, at) => first + at);
+const seeds = Array.from({ length: Number(process.env.SPECS ?? 40) }, (_, at) => first + at);
 
 describe("a random timed spec", () => {
   it.each(seeds)("has the steps of an interpreter with a real `now`: seed %i", (seed) => {

@@ -1,0 +1,158 @@
+import { describe, expect, it } from "vitest";
+import { Source } from "../../../src/base/source.js";
+import { hasRemark } from "../../../src/engine/remark.js";
+import { plain } from "../../../src/report/style.js";
+import { formatHeadline } from "../../../src/report/verdict/headline.js";
+import { compile } from "../../../src/steps/compile.js";
+import { interpret } from "../../../src/steps/engine.js";
+import { format } from "../../../src/steps/syntax/print.js";
+import { modelOf, onlyInitial } from "../../support/spec.js";
+import { checked, design, errorsOf, failing } from "./support.js";
+
+const HEAD = `spec T
+type Msg = Ping(at: time) | Pong
+var a: time = now
+var b: time = now
+var n: 0..3 = 0
+var big: int = 0
+channel c of Msg max 2
+channel d of bool max 2, lossy, delay 2
+done when true
+`;
+
+describe("a timed spec is refused", () => {
+  it.each([
+    ["action A { a := 3 }", "E0540 3"],
+    ["action A { big := now }", "E0540 now"],
+    ["action A { when now > 3 }", "E0540 now > 3"],
+    ["action A { n := now - a }", "E0540 now - a"],
+    ["action A { n := max(now - a, 3) }", "E0540 max(now - a, 3)"],
+    ["action A { when now mod 2 == 0 }", "E0540 now"],
+    ["action A { pick t in now..now + 2 { a := t } }", "E0540 now"],
+    ["action A { receive Ping(0) from c }", "E0540 receive Ping(0) from c"],
+    ["action A { when a - b > 1 }", "E0541 a - b"],
+    ["action A { when (a, 1) == (b, 1) }", "E0541 (a, 1) == (b, 1)"],
+    ["action A { receive Ping(== a) from c }", "E0541 == a"],
+    ["step invariant I: a' >= now", "E0541 a'"],
+    ["def later(t) = eventually now > t\nproperty P: later(a)", "E0541 t"],
+    ["invariant I: size({a, b}) == 1", "E0542 size({a, b})"],
+    ["action A { for t in {a, b} { n := 1 } }", "E0542 {a, b}"],
+    ["invariant I: len(c) == 0 or c[1] == Pong", "E0542 c"],
+    ["fair action A(t in {a, b}) { when now > t  n := 1 }", "E0542 {a, b}"],
+    ["action A { when now > a + big }", "E0543 now > a + big"],
+    ["action A { a := b + 1  b := a }", "E0543 b + 1"],
+    ["action A within 1 { receive _ from d }", "E0544 1"],
+    ["action A(k in 0..n) within 1 { n := k }", "E0544 0..n"],
+    ["action A within 1 { when len(d) > 0  n := 1 }", "E0545 len(d) > 0"],
+    ["action A { receive _ from d  receive _ from d }", "E0545 receive _ from d"],
+    ["def f(k, t) = if k == 0 then now > t else f(k - 1, t)\ninvariant I: f(1, a)", "E0546 f(1, a)"],
+    ["channel e of bool, fair lossy, delay 1", "E0546 channel e of bool, fair lossy, delay 1"],
+    ["action Tick { n := 1 }", "E0546 Tick"],
+  ])("for %s", (text, error) => {
+    expect(errorsOf(HEAD + text)).toEqual([error]);
+  });
+
+  it("by a proof, and as an abstract spec", () => {
+    expect(errorsOf(HEAD, { every: [] })).toEqual(["E0546 T"]);
+    const refining = 'spec R\nvar x: int = 0\nrefines A from "a.steps"';
+    expect(errorsOf(refining, { read: () => "spec A\nvar x: time = now" })).toEqual(['E0546 refines A from "a.steps"']);
+  });
+
+  it("if a constant or a bound reads `now`", () => {
+    expect(errorsOf(`${HEAD}const K = now`)).toEqual([expect.stringMatching(/^E0\d+ now$/)]);
+    expect(errorsOf(`${HEAD}action A within now { n := 1 }`)).toEqual([expect.stringMatching(/^E0\d+ now$/)]);
+  });
+
+  it("if a query needs more than the floors keep", () => {
+    const engine = interpret(modelOf(`${HEAD}action A { when now >= a + 3  n := 1 }`), []);
+    const answer = (text: string) => {
+      const query = engine.query(text, "condition");
+      return "diagnostics" in query ? query.diagnostics[0]?.code : query.valueIn(onlyInitial(engine));
+    };
+    expect([answer("now < a + 3"), answer("now < a + 4")]).toEqual([{ value: true }, "E0543"]);
+  });
+});
+
+describe("the words of time", () => {
+  it("remain names", async () => {
+    const text = `spec T
+type time = 0..2
+var now: time = 0
+var delay: bool = false
+def within { delay := true }
+def Mark { skip }
+action Tick { when now < 2  now += 1 }
+process P { first: Mark within second: skip }
+done when true
+invariant I: P at second => delay`;
+    expect(modelOf(text).time).toBeUndefined();
+    expect((await checked(text)).status).toBe("holds");
+  });
+
+  it("are formatted", () => {
+    const text = `spec T
+
+channel c of bool max 1, fifo, lossy, delay 2 * 3
+action A(k in 1..2) within 1 says "a" { skip }
+
+process P within 2 {
+  first within 1 + 1: skip
+  next within 3 says "b": skip
+}
+`;
+    expect(format(new Source("t", text.replaceAll(" within ", "  within   ")))).toMatchObject({ text });
+  });
+
+  it("work in a part", () => {
+    const read = () => 'part of "main.steps"\nvar t: time = now\naction A within 1 { when now >= t + 2  t := now }';
+    const { model } = compile('spec T\ninclude "a.steps"\ninvariant I: now <= t + 3', { name: "main.steps", read });
+    expect(model?.time?.deadlines.map(({ name }) => name)).toEqual(["A"]);
+  });
+});
+
+describe("a verdict with time", () => {
+  it("says in whole ticks, and names its bounds", async () => {
+    const result = await checked(design("heartbeat"), { claims: ["Accurate"] });
+    expect(formatHeadline(result, plain)).toMatch(/^Holds for all time, in whole ticks: every reachable state/);
+    expect(result.remarks.find(({ code }) => code === "whole ticks")?.message).toBe(
+      "assumes that Beat happens within 1, that Suspect happens within 1 and that `beats` delivers within 2",
+    );
+  });
+
+  it("says if half ticks do not apply", async () => {
+    const result = await checked(`${HEAD}action A { n := max(0, min(now - a, 3)) }\ninvariant I: n <= 3`);
+    expect([result.status, hasRemark(result, "half ticks undecided")]).toEqual(["holds", true]);
+  });
+
+  it("is undecided if only half ticks break an assertion", async () => {
+    const result = await checked(`${HEAD}action A { assert now <= a or now >= a + 1 }`);
+    expect([result.status, hasRemark(result, "fails between ticks")]).toEqual(["incomplete", true]);
+  });
+
+  it("refutes `always p` without a loop", async () => {
+    const { claims } = await checked(`${HEAD}action A within 1 { n := (n + 1) mod 4 }\nproperty P: always n < 2`);
+    expect([claims[1]?.status, claims[1]?.trace?.loop]).toEqual(["fails", undefined]);
+  });
+
+  it("explains a loop without the premise that time goes on", async () => {
+    const { claims } = await checked(`${HEAD}action A within 1 { n := 1 - n }\nproperty P: eventually n == 2`);
+    expect(claims[1]?.status).toBe("fails");
+    expect(JSON.stringify(claims[1]?.why)).not.toContain('"text":""');
+  });
+
+  it("lets a fair step that only stores `now` count as taken", async () => {
+    const text = `${HEAD}fair action A { either { a := now } or { n := 1 } }\nproperty P: eventually n == 1`;
+    expect(failing(await checked(text))).toEqual(["P"]);
+  });
+
+  it("has no finding on a tick that nothing needs", async () => {
+    const { remarks } = await checked("spec T\nvar a: time = now\ndone when true\ninvariant I: a <= now");
+    expect(remarks.filter(({ code }) => code === "step never taken")).toEqual([]);
+  });
+
+  it("counts the pause before code after a call", () => {
+    const text = `${HEAD}procedure f() { var t: time = now  step: when now > t }
+process P { var mine: time = now  first: skip  f()  mine := now }`;
+    expect(errorsOf(text)).toEqual([expect.stringMatching(/^E05\d+ .*now/)]);
+  });
+});
