@@ -11,7 +11,7 @@ import {
 import { cached } from "../../src/base/cached.js";
 import { present } from "../../src/base/present.js";
 import type { Outline, ProcessOutline } from "../../src/engine/outline.js";
-import { engineOf } from "../../src/explore/engine-of.js";
+import { engineOf, storedEngineOf } from "../../src/explore/engine-of.js";
 import { type FiniteGraph, finiteGraphOf } from "../../src/explore/finite-graph.js";
 import { stateGraph } from "../../src/explore/state-graph.js";
 import { layoutBriefly } from "../../src/pictures/graph-brief.js";
@@ -129,7 +129,9 @@ export async function projections(spec: SpecInput): Promise<readonly Projection[
   const claims = model.claims.filter(
     ({ kind, linearizable }) => (kind === "invariant" && !linearizable) || kind === "reachable",
   );
-  const variables = engineOf(model).variables.filter(({ role, scope }) => role === "variable" && scope === undefined);
+  const variables = storedEngineOf(model).variables.filter(
+    ({ role, scope }) => role === "variable" && scope === undefined,
+  );
   return [
     { title: "nothing", by: [] },
     ...(places.length === 0 ? [] : [{ title: "process labels", by: places }]),

@@ -3,6 +3,7 @@ import { examineVerdicts, optionsOfFirst } from "../check/caveats.js";
 import { searchClaims } from "../check/check-claims.js";
 import { decideAfterDeadlock } from "../check/further/after-deadlock.js";
 import type { InternalOptions } from "../check/options.js";
+import { checkInRealTime } from "../check/time/real-time.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
 import { Agenda } from "./agenda.js";
@@ -67,6 +68,14 @@ function listTasks(agenda: Agenda, attempts: Attempts, { first, runs, rarity, lo
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
 export async function check(model: Outline, given: InternalOptions = {}): Promise<CheckResult> {
+  if (model.time === undefined) return runAgenda(model, given);
+  const tell = (result: CheckResult): CheckResult => checkInRealTime(result, model);
+  const onProvisional: InternalOptions["onProvisional"] =
+    given.onProvisional && ((result, seconds) => given.onProvisional?.(tell(result), seconds));
+  return tell(await runAgenda(model, { ...given, onProvisional }));
+}
+
+async function runAgenda(model: Outline, given: InternalOptions): Promise<CheckResult> {
   if (given.hunt) return hunt(model, given);
   const agenda = new Agenda(model, { maySeekBugs: given.seed !== undefined, ...given });
   const { options, clock } = agenda;

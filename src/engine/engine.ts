@@ -63,6 +63,11 @@ export interface Engine<S> {
    * @param labellingLimit that of a stored search. Default: `LOW_LABELLING_LIMIT`
    */
   symmetry(selected?: readonly number[], labellingLimit?: number): Symmetry<S> | undefined;
+  /**
+   * Defined if the spec has time, and states hold ages. Returns the engine for people, whose states have `now` and true
+   * instants. Its `system` identifies those that this one stores alike. Each `stateOf` takes the values of both.
+   */
+  withRealNow?(): Engine<S>;
   /** Defined if the states of `system` are the representatives of this symmetry. */
   readonly reducedBy?: Symmetry<S> | undefined;
   readonly counters: Counters;

@@ -47,6 +47,8 @@ export interface TraceStep {
   readonly branches?: readonly string[] | undefined;
   /** Present if the step is the `on crash` of its process. The process stops if `to` is `done`. */
   readonly isCrash?: true | undefined;
+  /** Present if one tick passes. Only `now` changes. */
+  readonly isTick?: true | undefined;
   /** The participant that takes the step, if the spec names it: `lock service`. */
   readonly actor?: string | undefined;
   /** For an action that translates a label of PlusCal: its process, and the labels before and after the step. */

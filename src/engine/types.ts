@@ -32,7 +32,8 @@ export type Type =
    */
   | { readonly kind: "variants"; readonly name: string; readonly variants: readonly VariantType[] }
   | { readonly kind: "record"; readonly fields: readonly FieldType[] }
-  | { readonly kind: "tuple"; readonly items: readonly Type[] }
+  /** `isShownAsFirst`: it is a message with a countdown, which descriptions leave out. */
+  | { readonly kind: "tuple"; readonly items: readonly Type[]; readonly isShownAsFirst?: true }
   /** `none` or a value of `of`; never nested. */
   | { readonly kind: "option"; readonly of: Type }
   | { readonly kind: "set"; readonly of: Type }

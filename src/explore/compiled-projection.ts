@@ -8,7 +8,7 @@ import type { ViewChange } from "../engine/temporal.js";
 import { inTimeSlices } from "../engine/time-slices.js";
 import { engineFactoryOf, languageOf } from "../languages.js";
 import { isInConstraints } from "../search/traversal.js";
-import { engineOf } from "./engine-of.js";
+import { storedEngineOf } from "./engine-of.js";
 import { GraphBuilder, stepName } from "./graph-builder.js";
 import type { GraphOptions, StateGraph } from "./state-graph.js";
 
@@ -42,7 +42,7 @@ export async function projectCompiled(
   const grouping = languageOf(model).grouping?.compile(model, by, true);
   if (grouping === undefined || "diagnostics" in grouping) throw new Unsupported("these expressions", undefined);
   const { model: copy, parts } = grouping;
-  const [language, engine] = [languageOf(copy), engineOf(copy)];
+  const [language, engine] = [languageOf(copy), storedEngineOf(copy)];
   const { system, stepInvariants } = engine;
   // Compiled views know only the deadlocks without successors.
   if (system.hasCrashes) throw new Unsupported("a spec with crashes", undefined);

@@ -9,8 +9,14 @@ const engines = new WeakMap<Outline, Engine<unknown>>();
 
 const EVALUATED: readonly string[] = ["invariant", "inductive invariant", "reachable", "step invariant"];
 
-/** Returns the reference engine of a model, with all its claims about single states and steps. It is made once. */
+/** Returns the engine whose states people see. It is made once. */
 export function engineOf(model: Outline): Engine<unknown> {
+  const engine = storedEngineOf(model);
+  return engine.withRealNow?.() ?? engine;
+}
+
+/** Returns the reference engine of a model, with all its claims about single states and steps. It is made once. */
+export function storedEngineOf(model: Outline): Engine<unknown> {
   return cached(engines, model, () => {
     const claims = model.claims.flatMap(({ kind, linearizable }, claim) =>
       EVALUATED.includes(kind) && !linearizable ? [claim] : [],

@@ -4,7 +4,7 @@ import { asLabelStep } from "../engine/label-step.js";
 import type { TraceStep } from "../engine/result.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatStep } from "../report/step.js";
-import { engineOf } from "./engine-of.js";
+import { storedEngineOf } from "./engine-of.js";
 import { type Grouping, nodeLabel } from "./graph-grouping.js";
 import type { GraphEdge, GraphNode, StateGraph } from "./state-graph.js";
 
@@ -26,7 +26,7 @@ export class GraphBuilder {
   readonly #steps = new StepNames();
 
   constructor(grouping: Grouping) {
-    this.#engine = engineOf(grouping.model);
+    this.#engine = storedEngineOf(grouping.model);
     this.#grouping = grouping;
   }
 

@@ -8,9 +8,9 @@ import { groupBy, hasForm } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatStateLines } from "../report/state.js";
 import { formatDatum, inLanguage } from "../report/values.js";
-import { engineOf } from "./engine-of.js";
+import { storedEngineOf } from "./engine-of.js";
 
-/** The expressions by which the states of a graph are grouped. They are about the states of `engineOf(model)`. */
+/** The expressions by which the states of a graph are grouped. They are about the states of `storedEngineOf(model)`. */
 export interface Grouping {
   readonly model: Outline;
   readonly by: readonly string[];
@@ -23,7 +23,7 @@ export function groupingOf(
 ): Grouping | { readonly diagnostics: readonly Diagnostic[] } {
   const { grouping } = languageOf(model);
   if (grouping !== undefined) return { ...grouping.compile(model, by), by };
-  const compiled = by.map((text) => engineOf(model).query(text, "value"));
+  const compiled = by.map((text) => storedEngineOf(model).query(text, "value"));
   const diagnostics = compiled.flatMap((each) => ("diagnostics" in each ? each.diagnostics : []));
   return diagnostics.length > 0
     ? { diagnostics }
@@ -37,7 +37,7 @@ export function nodeLabel(grouping: Grouping, state: unknown): readonly string[]
 
 function formatNode({ model, by, queries }: Grouping, state: unknown): readonly string[] {
   if (by.length === 0) {
-    const engine = engineOf(model);
+    const engine = storedEngineOf(model);
     const values = engine.values(state);
     const trace = { variables: engine.variables, states: [{ step: undefined, values, shows: [] }] };
     return formatStateLines(trace, values).map(({ text }) => text);

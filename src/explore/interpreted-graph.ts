@@ -6,7 +6,7 @@ import { languageOf } from "../languages.js";
 import { formatChoices, formatHiddenAccesses, formatStep } from "../report/step.js";
 import { inLanguage } from "../report/values.js";
 import { Traversal } from "../search/traversal.js";
-import { engineOf } from "./engine-of.js";
+import { storedEngineOf } from "./engine-of.js";
 import { GraphBuilder, stepName } from "./graph-builder.js";
 import type { Grouping } from "./graph-grouping.js";
 import type { GraphOptions, StateGraph } from "./state-graph.js";
@@ -18,7 +18,7 @@ export async function buildInterpretedGraph(
   { maxNodes, signal }: GraphOptions & { readonly maxNodes: number },
 ): Promise<Pick<StateGraph, "nodes" | "edges" | "states" | "isComplete">> {
   const { model, by } = grouping;
-  const engine = engineOf(model);
+  const engine = storedEngineOf(model);
   const { system, stepInvariants } = engine;
   const builder = new GraphBuilder(grouping);
   /** The node of each state, by its number. */

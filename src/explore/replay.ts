@@ -8,7 +8,7 @@ import { isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { endOfLoop } from "../report/rising-loop.js";
 import { formatActor } from "../report/step.js";
-import { engineOf } from "./engine-of.js";
+import { engineOf, storedEngineOf } from "./engine-of.js";
 import { type Mismatch, mismatch, StepMatcher } from "./match-step.js";
 import type { RecordedStep } from "./other-branches.js";
 import { checkReplay, type ReplayVerdict } from "./replay-verdict.js";
@@ -129,10 +129,13 @@ class Replayer {
     const first = present(this.#states[start]);
     if (isSameDatum(this.#here.values, first.values)) return true;
     const { model } = this.stepper;
+    const stored = storedEngineOf(model);
+    if (model.time && stored.system.equals(stored.stateOf(this.#here.values), stored.stateOf(first.values)))
+      return true;
     const claims = model.claims.flatMap(({ name }, at) => (name === claim ? at : []));
     const rule = rising && languageOf(model).bounding?.risingRule(model, claims);
     if (rule === undefined) return false;
-    const states = visited.map(({ values }) => engineOf(model).stateOf(values));
+    const states = visited.map(({ values }) => stored.stateOf(values));
     return rule.risingOf({ states, start: visited.indexOf(first) }) !== undefined;
   }
 

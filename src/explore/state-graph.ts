@@ -7,7 +7,7 @@ import type { CheckResult } from "../engine/result.js";
 import type { Signal } from "../engine/time-slices.js";
 import type { Threads } from "../search/runtime/team.js";
 import { projectCompiled } from "./compiled-projection.js";
-import { engineOf, plainState } from "./engine-of.js";
+import { engineOf, plainState, storedEngineOf } from "./engine-of.js";
 import { findNearest } from "./find-nearest.js";
 import { groupingOf, nodeLabel } from "./graph-grouping.js";
 import { buildInterpretedGraph } from "./interpreted-graph.js";
@@ -116,8 +116,9 @@ export function graphPlaces(
 ): GraphPlaces {
   const grouping = groupingOf(model, graph.by);
   if ("diagnostics" in grouping) throw new RangeError("the graph does not belong to this model");
-  const engine = engineOf(model);
-  const labelOf = (state: unknown) => nodeLabel(grouping, state);
+  const [engine, stored] = [engineOf(model), storedEngineOf(model)];
+  const labelOf = (state: unknown) =>
+    nodeLabel(grouping, engine === stored ? state : stored.stateOf(engine.values(state)));
   const nodes = new Map<string, number>();
   for (const [node, { label, outside }] of graph.nodes.entries())
     if (outside.length === 0 || !nodes.has(JSON.stringify(label))) nodes.set(JSON.stringify(label), node);

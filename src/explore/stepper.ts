@@ -225,7 +225,7 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
   async follow(run: Parameters<Stepper["follow"]>[0], options: RunOptions = {}): Promise<Followed> {
     const wanted = typeof run === "string" ? this.runs.find(({ name }) => name === run) : run;
     if (wanted === undefined) throw new RangeError(`this model of ${this.model.name} has no run named ${run}`);
-    const compiled = languageOf(this.model).runs?.compile(this.model, wanted);
+    const compiled = languageOf(this.model).runs?.compile(this.#engine.model, wanted);
     if (compiled === undefined) throw new RangeError("only a `.steps` spec has runs");
     if ("diagnostics" in compiled) return { kind: "invalid", diagnostics: compiled.diagnostics };
     const from = typeof run === "string" || run.from === undefined ? undefined : this.#stateOf(run.from);

@@ -11,6 +11,7 @@ import { isEqual } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
 import { formatChoices, formatStep } from "../report/step.js";
 import type { Style } from "../report/style.js";
+import { firstOfRow, formatNumbers, formatTickRow, isMerged } from "../report/ticks.js";
 import { formatAvoidability } from "./avoidability-text.js";
 import { actionsOf } from "./engine-of.js";
 import { formatRun, type RunOfSteps } from "./run-text.js";
@@ -445,15 +446,26 @@ export class Walk {
   }
 
   #formatSteps(from: number, to: number): string[] {
-    const digits = Math.max(3, String(to).length);
-    return this.#visits.slice(from, to).flatMap(({ step }, index) => {
+    const digits = Math.max(3, this.#stepper.model.time ? 2 * String(to).length + 1 : String(to).length);
+    const visits = this.#visits.slice(0, to);
+    // Ticks before the first line, or after the current state, have a line of their own.
+    const states = visits.map(({ state, step }, at) => ({ ...state, step: at < from ? undefined : step?.step }));
+    const path = { states, isKept: (number: number) => number === this.#at - 1 };
+    return visits.slice(from).flatMap(({ step }, index) => {
       const number = from + index;
-      const texts = step === undefined ? ["initial state"] : [step.description, ...changesOf(step)];
+      if (isMerged(path, number)) return [];
+      const named = step === undefined ? ["initial state"] : [step.description, ...changesOf(step)];
+      const texts = step?.step.isTick ? [formatTickRow(path, number)] : named;
       const here = number === this.#at - 1 && to === this.#visits.length && from === 0 ? "   ← here" : "";
       const indent = " ".repeat(digits + 4);
       const width = REPORT_WIDTH - indent.length - here.length;
       const [first, ...rest] = fillLines(texts, "; ", width).flatMap((line) => wrapWords(line, width));
-      const marker = this.#style.faint(groupDigits(number).padStart(digits));
+      const marker = this.#style.faint(
+        (firstOfRow(path, number) < number
+          ? formatNumbers(firstOfRow(path, number), number)
+          : groupDigits(number)
+        ).padStart(digits),
+      );
       return [`${marker}  ${first}${this.#style.strong(here)}`, ...rest.map((line) => indent + line)];
     });
   }

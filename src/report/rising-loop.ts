@@ -1,5 +1,5 @@
 import type { Loop, Rising, Trace, TraceState } from "../engine/result.js";
-import { joinWords } from "./phrases.js";
+import { joinWords, pluralize } from "./phrases.js";
 import { sanitize } from "./printable-text.js";
 
 /*
@@ -27,8 +27,11 @@ export function formatReturn({ start, rising }: Pick<Loop, "start" | "rising">):
 
 /** `each round raises next and serving by 1, and now by 3` */
 export function formatRises({ rises }: Pick<Rising, "rises">, quote = (name: string) => name): string {
-  const clauses = rises.map(({ variables, by }) => `${joinWords(variables.map(sanitize).map(quote))} by ${by}`);
-  return `each round raises ${clauses.join(", and ")}`;
+  const clauses = rises.flatMap(({ variables, by, isTime }) =>
+    isTime ? [] : `${joinWords(variables.map(sanitize).map(quote))} by ${by}`,
+  );
+  const time = rises.flatMap(({ by, isTime }) => (isTime ? `takes ${pluralize(by, "tick")}` : []));
+  return `each round ${[...time, ...(clauses.length > 0 ? [`raises ${clauses.join(", and ")}`] : [])].join(", and ")}`;
 }
 
 /** The words beside the last step of a loop. */
@@ -46,6 +49,6 @@ export function describeRising({ states, loop }: Trace): readonly string[] {
   return [
     `${steps} for ever, and ${formatRises(loop.rising, (name) => `\`${name}\``)}.`,
     ...(leaves.length === 0 ? [] : [`Later rounds may leave ${constraints}, but the spec allows their steps.`]),
-    "Assumes integers without a bound.",
+    ...(loop.rising.rises.every(({ isTime }) => isTime) ? [] : ["Assumes integers without a bound."]),
   ];
 }

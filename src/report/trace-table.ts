@@ -4,6 +4,7 @@ import { abridgeList, pluralize } from "./phrases.js";
 import { hasForm, isEqual, without } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { formatLoopNote } from "./rising-loop.js";
+import { firstOfRow, formatNumbers, formatTicks, isMerged } from "./ticks.js";
 import type { Figure } from "./titled-traces.js";
 import { type Column, type ColumnGroup, OUT_OF_SCOPE } from "./trace-columns.js";
 import { keysOf } from "./untyped-values.js";
@@ -38,7 +39,7 @@ export function listRows({ trace, failing }: Figure): Row[] {
   const { states, loop, omitted, arbitrary } = trace;
   const last = states.length - 1;
   const start = omitted ? `the state after ${pluralize(omitted, "step")}` : "initial state";
-  const rows = states.map(
+  const all = states.map(
     ({ step }, state): Row => ({
       kind: "state",
       state,
@@ -48,6 +49,13 @@ export function listRows({ trace, failing }: Figure): Row[] {
       note: loop?.back !== undefined && loop.start === state ? "the loop begins here" : "",
     }),
   );
+  const rows = all.flatMap((row, state): Row | Row[] => {
+    if (isMerged(trace, state)) return [];
+    const first = firstOfRow(trace, state);
+    return row.step?.isTick
+      ? { ...row, before: first - 1, step: undefined, text: formatTicks(state - first + 1) }
+      : row;
+  });
   const end = { before: last, step: undefined, text: "", note: "" };
   if (failing !== undefined)
     rows.push({ ...end, kind: "failing", state: undefined, step: failing, note: "ends in an error" });
@@ -59,8 +67,8 @@ export function listRows({ trace, failing }: Figure): Row[] {
 }
 
 /** Returns the number of the state, or a sign for a row after the last state. */
-export function markerOf({ kind, state = 0 }: Row): string {
-  return kind === "state" ? String(state) : kind === "failing" ? "✗" : "↻";
+export function markerOf({ kind, state = 0, before = -1 }: Row): string {
+  return kind === "state" ? formatNumbers(before + 1, state) : kind === "failing" ? "✗" : "↻";
 }
 
 /** Formats the whole value of a cell. */

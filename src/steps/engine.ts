@@ -38,12 +38,15 @@ import type { Model } from "./model.js";
 import { asWritten, routineAt, withTree } from "./model.js";
 import { QueryCompiler } from "./queries.js";
 import { localsOf } from "./syntax/visit.js";
+import { withClock } from "./time/real-now.js";
+import { withRealNow } from "./time/time.js";
 
 /** The engine of a `.steps` model. */
 export interface InterpretedEngine extends Engine<State> {
   readonly model: Model;
   readonly program: Program;
   temporal(): InterpretedSemantics;
+  withRealNow?(): InterpretedEngine;
 }
 
 /** Makes the reference interpreter, which defines the language. The model's constants have been checked. */
@@ -60,7 +63,7 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
   const stepInvariants = kinds("step invariant");
   const system = new Interpreter(program, { invariants, reachables, stepInvariants });
   const queries = new QueryCompiler(program);
-  return {
+  const engine: InterpretedEngine = {
     model,
     program,
     system,
@@ -96,6 +99,8 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     identity: () => identityOf(program),
     formerIdentity: () => formerIdentityOf(program),
   };
+  if (model.time === undefined || model.time.isReal) return engine;
+  return withClock(engine, () => interpret(withRealNow(model), claims));
 }
 
 function definitionNames({ tree }: Model): readonly string[] {

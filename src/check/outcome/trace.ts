@@ -1,7 +1,7 @@
 import { type FaultSubject, faultPlace } from "../../base/claims.js";
 import type { Engine } from "../../engine/engine.js";
 import { notationOf } from "../../engine/notation.js";
-import { dataFilesMember, languageMember } from "../../engine/outline.js";
+import { dataFilesMember, languageMember, type Outline } from "../../engine/outline.js";
 import type { CheckResult, FaultResult, LanguageName, Trace, TraceState, TraceStep } from "../../engine/result.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { type PathState, stepTo } from "../../search/path.js";
@@ -10,8 +10,12 @@ import type { During, FoundFault } from "../../search/verdicts.js";
 /** The most states that are described at once, if the spec reads data. The report of a rejected log shows none. */
 const MAX_EAGER_STATES = 200;
 
+/** The model of a trace by its `variables`, if it has time. The evidence for a remark does not name its variant. */
+export const timedModels = new WeakMap<Trace["variables"], Outline>();
+
 /** Describes a path for people. Each step is run again to record its events. */
 export function traceOf<S>(engine: Engine<S>, path: readonly PathState<S>[]): Trace {
+  if (engine.model.time) timedModels.set(engine.variables, engine.model);
   const isLazy = path.length > MAX_EAGER_STATES && dataFilesMember(engine.model).dataFiles !== undefined;
   const states = path.map((state, index) => {
     const describe = () => traceStateOf(engine, state, path[index - 1], path[index + 1]);

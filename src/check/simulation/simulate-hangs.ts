@@ -6,6 +6,7 @@ import { HangSearch, hangClaims } from "../hangs/hang-search.js";
 import type { Failures } from "../monitor/monitored.js";
 import { claimOf } from "../outcome/claim-outcome.js";
 import { selectClaims } from "../select-claims.js";
+import { simulationInRealTime } from "../time/real-time.js";
 import { withAlwaysInvariants } from "./properties.js";
 import { EVALUATED, type InternalOptions, limitsOf, listClaims, simulate } from "./simulate.js";
 
@@ -21,6 +22,11 @@ interface Options extends InternalOptions {
 
 /** Like `simulate`, and also seeks violations of properties. */
 export async function simulateWithHangs(model: Outline, options: Options = {}): Promise<SimulationResult> {
+  const result = await simulateAndSeek(model, options);
+  return model.time ? simulationInRealTime(result, model) : result;
+}
+
+async function simulateAndSeek(model: Outline, options: Options): Promise<SimulationResult> {
   const { seed = 1, seconds, signal } = options;
   const { runs, steps } = limitsOf(options);
   const selected = selectClaims(model, options.claims);

@@ -92,7 +92,7 @@ function withViolation(
       names.includes(claim.name) ? { ...claim, status: "undecided", within: [], reason } : claim,
   );
   const failed = broken.filter(({ status }) => status === "fails");
-  const evidence = { claims: failed, faults: found.faults, premise: "if each Tick were half a tick" };
+  const evidence = { claims: failed, faults: found.faults, premise: "with ticks of half the length" };
   const remark = remarkOn("fails between ticks", { claims: names, span, message: reason, evidence });
   const gaps = [...(result.gaps ?? []), { code: remark.code, reason, repair, claims: names }];
   return withRemarks({ ...result, status: result.status === "fails" ? "fails" : "incomplete", claims, gaps }, [remark]);

@@ -27,6 +27,9 @@ import { listWaiting, type Waiting } from "./waits.js";
 /** A message that has no meaning without the name of its channel: `1`, `(1, 2)`, `true`, `j1`, `Job#1`. */
 const BARE_VALUE = /^(-?\d+|true|false|TRUE|FALSE|none|([a-z]+|\w+#)\d+)$|^[([{<]/;
 
+/** The column of the ticks. */
+const TIME = "time";
+
 export type CausalOrder = "messages" | "variables";
 
 export interface Causality {
@@ -106,7 +109,8 @@ export function orderSteps(
   const waiting = drawn ?? listWaiting(trace, model, {});
   const idle = [...(drawn ?? []).map(({ participant }) => participant), ...others];
   const diagram = drawSpaceTime(trace, options.failing, idle, model.allReceivers);
-  const { participants: columns, steps } = diagram;
+  const { participants, steps } = diagram;
+  const columns = steps.some((each) => each?.step.isTick) ? [...participants, TIME] : participants;
   const inTransit = options.hasAllUnreceived ? diagram.unreceived : diagram.inTransit;
   const accounts = accountsOf(trace, diagram);
   const taken = steps.flatMap((step, state) => (step === undefined ? [] : [{ step, state }]));
@@ -136,7 +140,8 @@ export function orderSteps(
   ];
   const order = options.order ?? (messages.length > 0 ? "messages" : "variables");
   const lastOf = new Map<string | undefined, number>();
-  const events = taken.map(({ step: { step, actor, arrows }, state }, event): CausalEvent => {
+  const events = taken.map(({ step: { step, actor: participant, arrows }, state }, event): CausalEvent => {
+    const actor = step.isTick ? TIME : participant;
     const column = columns.indexOf(actor ?? arrows[0]?.to ?? "");
     const text = formatStep(step) + formatChoices(step);
     const sends = arrows.map(({ kind, sent }) => (kind === "send" ? undefined : eventOf(sent)));

@@ -97,10 +97,9 @@ class WalkedPath<S> {
 
   constructor(engine: Engine<S>, walk: Walk) {
     const firsts = new Map<string, number>();
-    const values = [walk.start.values, ...walk.steps.map(({ state }) => present(state).values)];
-    const numbers = values.map((each, at) => cached(firsts, JSON.stringify(each), () => at));
-    this.#engine = engine;
     this.#states = statesAlong(engine, walk);
+    const numbers = this.#states.map((each, at) => cached(firsts, JSON.stringify(engine.values(each)), () => at));
+    this.#engine = engine;
     this.#moves = walk.steps;
     this.#numbers = numbers;
     this.#changes = [...numbers.keys()].filter((at) => numbers[at] !== numbers[at - 1]);

@@ -42,6 +42,8 @@ export interface Story {
   readonly facts?: readonly (readonly Fact[])[] | undefined;
   /** For each row, the `refused` lines of a run that follow it. */
   readonly refused?: readonly (readonly string[] | undefined)[] | undefined;
+  /** For each row, true if it is a tick that the next row includes. It then has no height. */
+  readonly merged?: readonly boolean[] | undefined;
   /** Index of the state before the first event. Default 0. */
   readonly first?: number | undefined;
   /** The sentence of that state. */

@@ -41,6 +41,7 @@ export function arrangeNarrow(story: Story, { width, rows: extents }: Room): Arr
     const { above = 0, below = 0 } = extents?.[at] ?? {};
     const [top, half] = [bottom, Math.ceil(FACT.lineHeight / 2)];
     const y = top + Math.max(above, half + ROW_PADDING);
+    if (row.isMerged) return { ...row, top, y, bottom };
     const padding = at === events.length ? DROP : ROW_PADDING;
     bottom = y + Math.max(below, Math.max(FACT.lineHeight, row.text.height) - half + padding);
     return { ...row, top, y, bottom };

@@ -102,5 +102,10 @@ export function stack(
       below: Math.ceil(Math.max(under + after, below)),
     };
   });
+  // The event of a merged row lies on that of the next.
+  for (const [row, { isMerged }] of [...texts.entries()].reverse()) {
+    const { above = 0 } = extents[row + 1] ?? {};
+    if (isMerged) extents[row] = { above, below: -above };
+  }
   return place(parts, lanes, numbersX, extents);
 }

@@ -1,4 +1,5 @@
 import { formatRises } from "../../report/rising-loop.js";
+import { formatNumbers } from "../../report/ticks.js";
 import { type Flow, type Font, flow, type Run } from "../text.js";
 import type { Fact, Form, Story } from "./layout.js";
 
@@ -25,6 +26,8 @@ export interface RowText {
   /** Its first line is level with the event. */
   readonly text: Flow<Words>;
   readonly isMarked: boolean;
+  /** See `Story.merged`. */
+  readonly isMerged: boolean;
 }
 
 /** Returns one text for the first state, and one for each event. */
@@ -33,11 +36,16 @@ export function measureRows(story: Story, form: Form, width: number): readonly R
     number,
     text: flow(paragraphsOf(story, row, form), width),
     isMarked: story.marks?.[row - 1] !== undefined,
+    isMerged: story.merged?.[row] === true,
   }));
 }
 
-export function numbersOf({ causality: { events }, first = 0, loop }: Story): readonly string[] {
-  const numbers = [first, ...events.map(({ state }) => state)].map(String);
+export function numbersOf({ causality: { events }, first = 0, loop, merged = [] }: Story): readonly string[] {
+  let start = 0;
+  const numbers = [first, ...events.map(({ state }) => state)].map((state, row) => {
+    if (!merged[row - 1]) start = state;
+    return merged[row] ? "" : formatNumbers(start, state);
+  });
   return loop === undefined ? numbers : numbers.with(-1, `↺ ${loop}`);
 }
 
@@ -47,6 +55,7 @@ export function colourOf({ colours }: Story, column: number): number {
 
 export function paragraphsOf(story: Story, row: number, form: Form): readonly (readonly Words[])[] {
   const { causality, sentences, start = "", first = 0, loop } = story;
+  if (story.merged?.[row]) return [];
   const event = causality.events[row - 1];
   const isColoured = form === "narrow" && event !== undefined && !event.isLoss;
   const step = [

@@ -12,6 +12,7 @@ import { drawSpaceTime } from "../../report/messages/space-time-diagram.js";
 import { findCrashes, tagsOf } from "../../report/messages/step-tags.js";
 import { findWitnesses } from "../../report/messages/witnesses.js";
 import { sanitize } from "../../report/printable-text.js";
+import { isMerged } from "../../report/ticks.js";
 import { inLanguage } from "../../report/values.js";
 import { formatStorySvg } from "../svg-file.js";
 import { arrowsOf, factsOf } from "./facts.js";
@@ -69,6 +70,7 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
     facts: told.map(({ facts }) => facts),
     sentences: found.events.map(({ state, label, text }) => accounts[state]?.sentence ?? label ?? text),
     refused: trace.states.map(({ refused }) => refused?.map(sanitize)),
+    merged: trace.states.map((_, at) => isMerged(trace, at)),
     first,
     loop: loop?.back && first + loop.start,
     rises: loop?.rising?.rises,

@@ -10,6 +10,7 @@ import { describeRising } from "../rising-loop.js";
 import { formatStep } from "../step.js";
 import { type LazyAccounts, lazyAccountsOf, type StepAccount } from "../steps/step-account.js";
 import { rowPhrasesOf } from "../steps/step-phrases.js";
+import { formatTickRow, isMerged } from "../ticks.js";
 import type { TitledTrace } from "../titled-traces.js";
 
 /*
@@ -67,7 +68,8 @@ function drawSteps(
     if (index === from && from < to)
       lines.push({ note: `states ${groupDigits(from)} to ${groupDigits(to - 1)} are left out of this diagram` });
     const account = index < from || index >= to ? accountAt(index) : undefined;
-    if (account !== undefined) lines.push(...formatStepLines(account, index, index < trace.states.length, idOf));
+    if (account?.step.isTick) lines.push(...(isMerged(trace, index) ? [] : [{ note: formatTickRow(trace, index) }]));
+    else if (account) lines.push(...formatStepLines(account, index, index < trace.states.length, idOf));
     if (index < from || index >= to) lines.push(...(trace.states[index]?.refused ?? []).map((note) => ({ note })));
     if (isLoop && index === loop.start) lines.push("loop infinitely often");
   }

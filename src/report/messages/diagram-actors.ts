@@ -35,7 +35,7 @@ interface Member {
 }
 
 export class Actors {
-  /** One for each step; undefined for the loss of a message. */
+  /** One for each step; undefined for the loss of a message, and for a tick. */
   readonly ofStep: readonly (string | undefined)[];
   readonly aliases: ReadonlyMap<string, string> = new Map();
   readonly #trace: Trace;
@@ -64,7 +64,7 @@ export class Actors {
     this.#members = groupBy(withoutCopies([...processes, ...lanes]), ({ key }) => key);
     const own = this.#steps.map((step, at) => {
       const { participant, isLoss } = meanings[at] ?? {};
-      if (step.kind === "lose" || isLoss) return undefined;
+      if (step.kind === "lose" || step.isTick || isLoss) return undefined;
       if (step.kind === "label") return formatActor(step);
       if (step.lane !== undefined) return formatLane(step.lane);
       return participant === undefined ? sanitize(step.name) : this.nameOf(participant);

@@ -9,6 +9,7 @@ import { groupBy, hasForm, isEqual } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { listChanges, type StateChange } from "../state-changes.js";
 import { findKeptCopies, formatMailbox, hasReadsInSentence } from "../step.js";
+import { formatTickRow } from "../ticks.js";
 import { isCompound } from "../untyped-values.js";
 import { isShort } from "./differences.js";
 import { findMissedWrites, type MissedWrite } from "./missed-writes.js";
@@ -120,12 +121,13 @@ function accountOf(trace: Trace, state: number, taken: DiagramStep, slots: reado
     messagesIn(change).some(({ isKept }) => !isKept) &&
     ![change.before, change.after].some((value) => hasForm(value, "set") && typeof value.set[0] === "number") &&
     [change.before, change.after, ...change.keys].some((value) => value === undefined || isCompound(value));
-  // The sentence of a flush is its change.
-  const changes = after === undefined || isOfMemory(step) ? [] : changesOf(trace, step, before, after);
+  // The sentence of a flush or a tick is its change.
+  const unsaid = step.isTick ? formatTickRow(trace, state) : lossIn(trace, step, arrows);
+  const changes = after === undefined || isOfMemory(step) || step.isTick ? [] : changesOf(trace, step, before, after);
   return {
     step,
     participant: actor,
-    sentence: step.says === undefined ? lossIn(trace, step, arrows) : sanitize(step.says),
+    sentence: step.says === undefined ? unsaid : sanitize(step.says),
     reads: readsOf(trace, step, before).filter((read) => messagesIn(read).length === 0),
     changes: changes.filter((change) => !isMessage(change)),
     messages,

@@ -120,9 +120,10 @@ export class Counter {
   /** Restarts the counts of the disabled instances. */
   settle(): Block {
     const t = this.#t;
-    return this.#forEach((key, isReady) =>
-      t.branch(t.join("and", t.not(this.#isZero(key)), t.not(isReady)), [this.clear(key)]),
-    );
+    return this.#forEach((key, isReady) => {
+      const condition = t.join("and", t.not(this.#isZero(key)), t.not(isReady));
+      return t.statement("if", { condition, then: [this.clear(key)], else: [], hasHiddenReads: true });
+    });
   }
 
   /** Counts a tick for the enabled instances. */

@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
 import { componentsOf, type Expr, fieldTypesOf, type Type, withAllInts } from "../../typed/ir/ir.js";
+import { INT } from "../../typed/ir/terms.js";
 import type { Builder } from "../memory/terms.js";
 import type { Places } from "../model.js";
 import { siteOfSlot } from "../stamps/owners/sites.js";
@@ -33,9 +34,10 @@ export function floorOf(type: Type, spans: Spans): number {
   return spans.get(present(placeOf(type)))?.low ?? 0;
 }
 
-/** Returns the value one tick later. */
-export function aged(value: Expr, spans: Spans, t: Builder): Expr {
-  const older = (instant: Expr): Expr => atLeast(floorOf(instant.type, spans), t.plus(instant, t.number(-1)), t);
+/** Returns the value as it is stored some ticks later. */
+export function aged(value: Expr, ticks: Expr, spans: Spans, t: Builder): Expr {
+  const older = (left: Expr): Expr =>
+    atLeast(floorOf(left.type, spans), t.node("arithmetic", INT, { operator: "-", left, right: ticks }), t);
   return new Traversal(t).map(value, placesIn(value.type, "all"), siteOfSlot(0), older);
 }
 

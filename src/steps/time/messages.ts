@@ -14,11 +14,16 @@ export class Countdowns {
   /** The stored mailboxes behind each expression that strips them. */
   readonly #stored = new Map<Expr, Expr>();
 
-  constructor(readonly t: Builder) {
+  /** `isHidden`: descriptions leave the countdowns out. */
+  constructor(
+    readonly t: Builder,
+    { isHidden }: { readonly isHidden: boolean },
+  ) {
     this.channels = t.model.channels.map((channel) => {
       const { slot, message, delay } = channel;
       if (delay === undefined) return channel;
-      const pair: Type = { kind: "tuple", items: [message, { kind: "range", low: 0, high: delay.ticks }] };
+      const items = [message, { kind: "range", low: 0, high: delay.ticks }] as const;
+      const pair: Type = { kind: "tuple", items, ...(isHidden && { isShownAsFirst: true }) };
       const withPairs = (type: Type): Type =>
         type.kind === "function" ? { ...type, value: withPairs(type.value) } : ({ ...type, of: pair } as Type);
       const variable: Variable = present(t.variables[slot]);
@@ -29,9 +34,11 @@ export class Countdowns {
 
   inStatement(statement: Statement): Statement {
     const { t } = this;
-    const delay = "channel" in statement && this.channels[statement.channel]?.delay;
+    if (!("channel" in statement)) return statement;
+    const { delay, message } = present(this.channels[statement.channel]);
     if (!delay) return statement;
-    if (statement.kind === "send") return { ...statement, message: t.tuple(statement.message, t.number(delay.ticks)) };
+    if (statement.kind === "send")
+      return { ...statement, message: t.node("tuple", message, { items: [statement.message, t.number(delay.ticks)] }) };
     return { ...statement, pattern: { kind: "tuple", items: [statement.pattern, WILDCARD] } };
   }
 

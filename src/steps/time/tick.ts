@@ -16,8 +16,14 @@ import { NOW_SLOT } from "./lower.js";
 
 export const TICK = "Tick";
 
+export interface Clock {
+  readonly spans: Spans;
+  /** True if a tick raises `now`. Otherwise it ages the instants. */
+  readonly isReal: boolean;
+}
+
 /** The messages of the model have their countdowns. Also returns the bounds of `within` and `delay`. */
-export function withTick(model: Model, spans: Spans): { model: Model; deadlines: readonly Deadline[] } {
+export function withTick(model: Model, clock: Clock): { model: Model; deadlines: readonly Deadline[] } {
   const t = new Builder(model, model.tree.spec.name.span);
   const guards = new Guards(t);
   const actors = model.steppers.flatMap((stepper) => (stepper.kind === "lose" ? [] : new Actor(stepper, t)));
@@ -31,7 +37,7 @@ export function withTick(model: Model, spans: Spans): { model: Model; deadlines:
   const isDue = isFalse(due) ? undefined : t.define([], () => due);
   const body = [
     ...(isDue ? [t.statement("when", { condition: t.not(isDue()), isSilent: true })] : []),
-    ...passing(counters, spans, t),
+    ...passing(counters, clock, t),
   ];
   const tick: Action = {
     name: TICK,
@@ -107,8 +113,11 @@ function withCounting(counters: readonly Counter[], t: Builder): Pick<Model, "ac
 }
 
 /** A tick that changes nothing is no step, so that it hides no deadlock. */
-function passing(counters: readonly Counter[], spans: Spans, t: Builder): Block {
+function passing(counters: readonly Counter[], { spans, isReal }: Clock, t: Builder): Block {
   const { variables, channels, processes } = t.model;
+  const [now, one] = [t.place({ slot: NOW_SLOT, path: [] }), t.number(1)];
+  const later = (value: Expr): Expr => (isReal ? value : aged(value, one, spans, t));
+  const areAtFloors: Expr[] = [];
   const ageing = variables.flatMap((variable, slot): Block => {
     const { role, type } = variable;
     const channel = role.kind === "channel" ? channels[role.channel] : undefined;
@@ -118,10 +127,17 @@ function passing(counters: readonly Counter[], spans: Spans, t: Builder): Block 
       : role.kind === "local"
         ? processes[role.process]?.set
         : undefined;
+    const placeAt = (key?: Expr) => ({ slot, path: key ? [{ kind: "key", key, span: t.span } as const] : [] });
+    if (isReal && hasInstants(type)) {
+      const agedBy = (ticks: Expr, key?: Expr): Expr => aged(t.place(placeAt(key)), ticks, spans, t);
+      const isAtFloor = (key?: Expr): Expr => t.equal(agedBy(now, key), agedBy(t.plus(now, one), key));
+      areAtFloors.push(keys ? t.quantify("forall", t.renamed(keys), isAtFloor) : isAtFloor());
+    }
+    if (isReal && !channel?.delay) return [];
     const age = (key: Expr | undefined): Block => {
-      const place = { slot, path: key ? [{ kind: "key", key, span: t.span } as const] : [] };
-      if (role.kind === "channel") return ageMailbox(role.channel, key, t.place(place), place.path, spans, t);
-      return [t.statement("assign", { ...place, value: aged(t.place(place), spans, t) })];
+      const place = placeAt(key);
+      if (role.kind === "channel") return ageMailbox(role.channel, key, t.place(place), place.path, later, t);
+      return [t.statement("assign", { ...place, value: later(t.place(place)) })];
     };
     if (keys === undefined) return age(undefined);
     const [binder, key] = t.each(t.renamed(keys));
@@ -129,9 +145,12 @@ function passing(counters: readonly Counter[], spans: Spans, t: Builder): Block 
   });
   const changes = [...counters.flatMap((each) => each.raise()), ...ageing];
   const slots = [...new Set(slotsWrittenIn(changes, t.model))];
-  const settling = counters.flatMap((each) => (slots.some((slot) => each.reads.has(slot)) ? each.settle() : []));
+  const moved = isReal ? [...slots, NOW_SLOT] : slots;
+  const settling = counters.flatMap((each) => (moved.some((slot) => each.reads.has(slot)) ? each.settle() : []));
   return blockOf((out) => {
     const isSame = slots.map((slot) => t.equal(t.bind(t.place({ slot, path: [] }), out), t.place({ slot, path: [] })));
+    if (isReal) isSame.push(t.bind(t.all(areAtFloors), out));
+    if (isReal) changes.push(t.statement("assign", { slot: NOW_SLOT, path: [], value: t.plus(now, one) }));
     out.push(...changes, ...settling, t.statement("when", { condition: t.not(t.all(isSame)), isSilent: true }));
   });
 }
@@ -142,7 +161,7 @@ function ageMailbox(
   key: Expr | undefined,
   mailbox: Expr,
   path: readonly Access[],
-  spans: Spans,
+  later: (message: Expr) => Expr,
   t: Builder,
 ): Block {
   const { slot, delay, message: type } = present(t.model.channels[channel]);
@@ -150,9 +169,9 @@ function ageMailbox(
     const old = t.bind(mailbox, out);
     const [binder, index] = t.each(t.positions(old));
     const resending = blockOf((inner) => {
-      const older = t.bind(aged(t.element(old, index), spans, t), inner);
+      const older = t.bind(later(t.element(old, index)), inner);
       const message = delay
-        ? t.tuple(t.field(older, 0), atLeast(0, t.plus(t.field(older, 1), t.number(-1)), t))
+        ? t.node("tuple", type, { items: [t.field(older, 0), atLeast(0, t.plus(t.field(older, 1), t.number(-1)), t)] })
         : older;
       inner.push(t.statement("send", { channel, key, message: t.check(message, type), isSilent: true }));
     });

@@ -16,7 +16,7 @@ import { clamped, floorOf, hasInstants, hasInstantsAsKeys, instantsIn, placeOf, 
 import { hasNow } from "./lower.js";
 import { Countdowns } from "./messages.js";
 import { FAR } from "./shapes.js";
-import { TICK, withTick } from "./tick.js";
+import { type Clock, TICK, withTick } from "./tick.js";
 
 /*
  * Rewrites a timed spec to bounded numbers and one more step. See docs/internals/time.md.
@@ -31,6 +31,9 @@ interface Queries {
   readonly searched: Model;
   readonly count: number;
 }
+
+/** The span of a place that nothing stores or compares. */
+const UNUSED = { low: 0, high: 0 };
 
 /** Returns a model without time as it is. */
 export function withTime(model: Model, queries?: Queries): Rewritten {
@@ -59,6 +62,13 @@ export function withHalfTicks(original: Model): Model | undefined {
   return withTime(doubled).model;
 }
 
+/** Returns the model that traces show: `now` rises, and instants keep their values. It has the same slots and steps. */
+export function withRealNow(stored: Model): Model {
+  const time = present(stored.time);
+  const clock = { spans: time.spans, isReal: true };
+  return { ...withTick(withStores(time.original, clock), clock).model, time: { ...time, isReal: true } };
+}
+
 /** Finds what rules out time before the spec is lowered. `every` is present in a proof. */
 export function findRefusalOfTime(
   resolved: ResolvedSpec,
@@ -79,13 +89,17 @@ function rewrite(original: Model, queries?: Queries): Model {
   if (queries && !queries.searched.time) throw new Refusal("untimedQuery", present(shown[0]));
   refuseDeclarations(original);
   const inference = new Inference(original, queries && spansOfCopy(original, queries.searched));
-  for (const show of shown) inference.addQuery(show);
+  // A search for a condition merges the states that are stored alike. Other values are only shown.
+  for (const show of shown)
+    if (!queries?.searched.time?.isReal || show.value?.type.kind === "bool") inference.addQuery(show);
   const spans = inference.floors.solve();
-  const { model, deadlines } = withTick(withStores(original, spans), spans);
+  const clock = { spans, isReal: false };
+  const { model, deadlines } = withTick(withStores(original, clock), clock);
   const unfair = original.claims.find((_, at) => deadlines.length > 0 && hasAbstractFairness(at, original));
   if (unfair) throw new Refusal("abstractFairness", unfair);
   const { countsTicks } = inference.arithmetic;
-  return { ...withRanges(model, spans), time: { original, deadlines, countsTicks } };
+  const stored = { ...withRanges(model, spans), time: { original, deadlines, countsTicks, spans } };
+  return queries?.searched.time?.isReal ? withRealNow(stored) : stored;
 }
 
 function refuseDeclarations({ variables, channels, claims }: Model): void {
@@ -102,17 +116,17 @@ function refuseDeclarations({ variables, channels, claims }: Model): void {
 
 /** A copy has the same variables, but may have other names for their places. */
 function spansOfCopy(copy: Model, searched: Model): Spans {
-  const ranges = searched.variables.flatMap(({ type }) => instantsIn(type));
-  const places = copy.variables.flatMap(({ type }) => instantsIn(type));
-  return new Map(places.map((type, at) => [present(placeOf(type)), ranges[at] as Extract<Type, { kind: "range" }>]));
+  const placesOf = ({ variables }: Model) => variables.flatMap(({ type }) => instantsIn(type).map(placeOf));
+  const [{ spans }, known] = [present(searched.time), placesOf(searched)];
+  return new Map(placesOf(copy).map((place, at) => [present(place), spans.get(present(known[at])) ?? UNUSED]));
 }
 
 /** Clamps each stored instant to its floor, and gives the delayed messages their countdowns. */
-function withStores(model: Model, spans: Spans): Model {
+function withStores(model: Model, { spans, isReal }: Clock): Model {
   const t = new Builder(model, model.tree.spec.name.span);
-  const countdowns = new Countdowns(t);
+  const countdowns = new Countdowns(t, { isHidden: isReal });
   const inExpr = (expr: Expr): Expr => {
-    if (expr.kind === "check") return clamped(expr.operand, expr.type, spans, t) ?? expr;
+    if (expr.kind === "check" && !isReal) return clamped(expr.operand, expr.type, spans, t) ?? expr;
     // Outside its call, a local stays at its floor.
     if (expr.kind === "literal" && placeOf(expr.type)) return { ...expr, value: floorOf(expr.type, spans) };
     return countdowns.inExpr(expr);
@@ -130,7 +144,7 @@ function withRanges(model: Model, spans: Spans): Model {
   return replaceParts(model, (part) => {
     const instant = placeOf(part as Type);
     if (instant === undefined) return part;
-    const { low = 0, high = 0 } = spans.get(instant) ?? {};
+    const { low, high } = spans.get(instant) ?? UNUSED;
     return { kind: "range", low, ...(high < FAR ? { high } : { high: FAR, isOpen: true }), instant };
   });
 }

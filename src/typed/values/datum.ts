@@ -32,7 +32,7 @@ function productDatum({ shape, items }: Product): Datum {
     case "record":
       return { record: data.map((datum, at) => [present(shape.fields[at]), datum]) };
     case "tuple":
-      return { tuple: data };
+      return shape.isShownAsFirst ? present(data[0]) : { tuple: data };
   }
 }
 

@@ -23,6 +23,8 @@ export interface Shape {
   readonly index: number;
   /** Names of the fields of a record or variant; else empty. */
   readonly fields: readonly string[];
+  /** As in `Type`. */
+  readonly isShownAsFirst?: true | undefined;
 }
 
 export class Product implements ValueObject {
@@ -160,7 +162,7 @@ function shapesOf(type: Type): readonly Shape[] {
     case "record":
       return [{ kind: "record", name: "", index: 0, fields: type.fields.map((field) => field.name) }];
     case "tuple":
-      return [{ kind: "tuple", name: "", index: 0, fields: [] }];
+      return [{ kind: "tuple", name: "", index: 0, fields: [], isShownAsFirst: type.isShownAsFirst }];
     default:
       throw new Error(`internal error: a product of a type of kind ${type.kind}`);
   }

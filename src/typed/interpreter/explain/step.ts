@@ -83,6 +83,7 @@ export function describeStep(
       const { name, doc, parameters } = action;
       const texts = narrate(action, parameters);
       const step: TraceStep = { kind: "action", name, arguments: data, ...noLabels, ...texts, doc, ...trail };
+      if (action.isTick) return { ...step, isTick: true, bindings: [] };
       return action.ofBuffer ? asBufferStep(step, action.ofBuffer, frame) : withLane(step, frame);
     }
     case "process": {
@@ -112,6 +113,7 @@ export function describeStep(
 }
 
 function withEffects(step: TraceStep, frame: Frame, running: RunningProcess | undefined): TraceStep {
+  if (step.isTick) return { ...step, accesses: [] };
   const effects = describeEffects(frame, running, step.says === undefined);
   const hasOnlyData = step.arguments.length === (step.dataArguments?.length ?? 0);
   const accesses = step.kind === "action" && hasOnlyData ? frame.accesses?.uses() : undefined;
@@ -276,7 +278,7 @@ function eachDescribableBranch(
         step: withAccessSentence(withEffects(step, part, running), part, running),
         next: fault === undefined ? new State(frame.values, state) : undefined,
         fault,
-        accesses: part.accesses?.all() ?? [],
+        accesses: step.isTick ? [] : (part.accesses?.all() ?? []),
         executed: frame.accesses?.executed() ?? [],
       };
     });

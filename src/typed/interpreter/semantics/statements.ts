@@ -59,9 +59,11 @@ export function runBlock(
         frame = next;
         break;
       }
-      case "if":
+      case "if": {
         if (statement.isSilent && frame.trail !== undefined) break;
-        return runArm(statement, holds(statement.condition, frame) ? 0 : 1, frame, visitor, after);
+        const isTrue = holds(statement.condition, statement.hasHiddenReads ? frame.withoutTrail() : frame);
+        return runArm(statement, isTrue ? 0 : 1, frame, visitor, after);
+      }
       case "match":
         return runArm(statement, blocksOf(statement).indexOf(selectArm(statement, frame)), frame, visitor, after);
       case "either":

@@ -43,7 +43,8 @@ export class InformativeParts {
 /** The key of a `var` argument has the text of an expression whose value may have changed since the call. */
 function isStoredKey(expr: Expr, frame: Frame): boolean {
   const variable = expr.kind === "apply" ? expr.target : expr;
-  return variable.kind === "variable" && frame.program.model.variables[variable.slot]?.scope?.kind === "hidden";
+  const stored = variable.kind === "variable" ? frame.program.model.variables[variable.slot] : undefined;
+  return stored?.scope?.kind === "hidden" && stored.name !== "now";
 }
 
 /** See `Model.standIns`. */

@@ -16,7 +16,7 @@ const EXPECTED_REFUSALS = ["E0543", "E0544", "E0545"];
 const MAX_FITTING = 12;
 
 /** Returns the first spec of a seed that is not refused. */
-function acceptedSpec(random: Random): ReturnType<typeof drawSpec> & { readonly model: Model } {
+export function acceptedSpec(random: Random): ReturnType<typeof drawSpec> & { readonly model: Model } {
   for (;;) {
     const spec = drawSpec(random);
     const { model, diagnostics } = compile(spec.text());

@@ -1,0 +1,126 @@
+import { List } from "immutable";
+import { cached } from "../../base/cached.js";
+import { ORDERS } from "../../base/channel-order.js";
+import { present } from "../../base/present.js";
+import { type Datum, partsOf } from "../../engine/datum.js";
+import type { TraceVariable } from "../../engine/result.js";
+import { State } from "../../typed/interpreter/semantics/frame.js";
+import { componentsOf, type Type } from "../../typed/ir/ir.js";
+import { fromDatum } from "../../typed/values/datum.js";
+import { asProduct, asSequence, compare, entriesOf, keysOf, type Value } from "../../typed/values/value.js";
+import type { InterpretedEngine } from "../engine.js";
+import type { Model } from "../model.js";
+import { placeOf } from "./instants.js";
+import { NOW_SLOT } from "./lower.js";
+
+/*
+ * Relates the states that people see to those that a search stores. Plain values have the countdowns of all messages
+ * in one more variable, which is hidden.
+ *
+ *     now = 9; heard = 1; beats = [true]; countdowns# = [2]     →     now = 0; heard = -7; beats = [(true, 2)]
+ */
+
+const COUNTDOWNS: TraceVariable = {
+  name: "countdowns#",
+  role: "variable",
+  process: undefined,
+  type: { kind: "seq", of: { kind: "int" }, max: undefined },
+  scope: { kind: "hidden", labels: [] },
+};
+
+/** Adds `Engine.withRealNow`. `makeReal` interprets the model with a real `now`. */
+export function withClock(engine: InterpretedEngine, makeReal: () => InterpretedEngine): InterpretedEngine {
+  let real: InterpretedEngine | undefined;
+  const stored: InterpretedEngine = {
+    ...engine,
+    stateOf: (values) => engine.stateOf(storedValues(withCountdowns(values, engine.model), engine.model)),
+    withRealNow: () => (real ??= shownEngine(makeReal(), stored)),
+  };
+  return stored;
+}
+
+function shownEngine(real: InterpretedEngine, stored: InterpretedEngine): InterpretedEngine {
+  const { model, system } = real;
+  const delayed = model.channels.filter(({ delay }) => delay);
+  const countdownsOf = (mailboxes: Value): Datum[] =>
+    List.isList(mailboxes)
+      ? Array.from(asSequence(mailboxes), (pair) => Number(asProduct(pair).items[1]))
+      : keysOf(entriesOf(mailboxes)).flatMap((key) => countdownsOf(present(entriesOf(mailboxes).get(key))));
+  const values = (state: State): readonly Datum[] => {
+    const seq = delayed.flatMap(({ slot }) => countdownsOf(present(state.values[slot])));
+    return [...real.values(state), ...(delayed.length > 0 ? [{ seq }] : [])];
+  };
+  const images = new WeakMap<State, State>();
+  const imageOf = (state: State): State => cached(images, state, () => stored.stateOf(values(state)));
+  system.hash = (state) => imageOf(state).hash;
+  system.equals = (left, right) => imageOf(left).equals(imageOf(right));
+  const variables = real.variables.map((variable, slot): TraceVariable => {
+    const { scope, ...shown } = variable;
+    return slot === NOW_SLOT
+      ? shown
+      : { ...variable, type: model.time?.original.variables[slot]?.type ?? variable.type };
+  });
+  return {
+    ...real,
+    variables: [...variables, ...(delayed.length > 0 ? [COUNTDOWNS] : [])],
+    values,
+    stateOf(plain) {
+      const paired = withCountdowns(plain, model);
+      // Only the stored types can tell whether the values fit.
+      stored.stateOf(plain);
+      return new State(model.variables.map(({ type }, slot) => fromDatum(paired[slot] ?? null, type)));
+    },
+  };
+}
+
+/** Gives each delayed message its countdown, unless it has one. */
+function withCountdowns(values: readonly Datum[], { variables, channels }: Model): readonly Datum[] {
+  const last = values[variables.length];
+  if (typeof last !== "object" || last === null || !("seq" in last)) return values;
+  const left = [...last.seq];
+  const paired = values.toSpliced(variables.length, 1);
+  for (const { slot, message } of channels.filter(({ delay }) => delay))
+    paired[slot] = mapParts(paired[slot] ?? null, present(variables[slot]).type, (part, type) =>
+      type === message ? { tuple: [part, left.shift() ?? null] } : undefined,
+    );
+  return paired;
+}
+
+/** Counts the instants from `now`, and clamps them. That can change the order in a mailbox. */
+function storedValues(values: readonly Datum[], { variables, channels }: Model): readonly Datum[] {
+  const now = Number(values[NOW_SLOT]);
+  const age = (part: Datum, type: Type): Datum | undefined =>
+    type.kind === "range" && placeOf(type) && typeof part === "number" ? Math.max(part - now, type.low) : undefined;
+  const sort = (part: Datum, type: Type): Datum | undefined => {
+    if (type.kind !== "seq" || typeof part !== "object" || part === null || !("seq" in part)) return undefined;
+    const inOrder = (one: Datum, other: Datum): number => compare(fromDatum(one, type.of), fromDatum(other, type.of));
+    return { seq: part.seq.toSorted(inOrder) };
+  };
+  return values.map((value, slot) => {
+    const { type } = variables[slot] ?? {};
+    if (type === undefined) return value;
+    const aged = mapParts(value, type, age);
+    return channels.some((each) => each.slot === slot && ORDERS[each.order].isSorted)
+      ? mapParts(aged, type, sort)
+      : aged;
+  });
+}
+
+/** Replaces the outermost parts for which `replace` returns a value. Sets and keys have no instants, and stay. */
+function mapParts(datum: Datum, type: Type, replace: (part: Datum, type: Type) => Datum | undefined): Datum {
+  if (type.kind === "option" && datum !== null) return mapParts(datum, type.of, replace);
+  const replaced = replace(datum, type);
+  if (replaced !== undefined) return replaced;
+  if (typeof datum !== "object" || datum === null || "set" in datum || "string" in datum) return datum;
+  const variant =
+    "variant" in datum && type.kind === "variants" && type.variants.find(({ name }) => name === datum.variant);
+  const types = variant ? variant.fields.map((field) => field.type) : componentsOf(type);
+  const parts = partsOf(datum).map((part, at) => {
+    const of = "seq" in datum || "function" in datum ? types.at(-1) : types[at];
+    return of ? mapParts(part, of, replace) : part;
+  });
+  if ("variant" in datum) return parts.length === 0 ? datum : { ...datum, arguments: parts };
+  if ("record" in datum) return { record: datum.record.map(([name], at) => [name, parts[at] ?? null]) };
+  if ("function" in datum) return { ...datum, function: datum.function.map(([key], at) => [key, parts[at] ?? null]) };
+  return "seq" in datum ? { seq: parts } : { tuple: parts };
+}
