@@ -22,7 +22,7 @@ export interface WorkerCode extends Addresses {
 
 type Addresses = Omit<
   EmittedFunctions,
-  "initial" | "expand" | "members" | "checkState" | "checkedBits" | "mayTerminate" | "heap"
+  "initial" | "expand" | "members" | "checkState" | "checkedBits" | "mayTerminate" | "errorLocation" | "heap"
 >;
 
 function writeShardOf({ code }: DefinedFunction<["i32"]>, { keyWords64, shards }: Plan): void {
@@ -50,7 +50,8 @@ export function workerCode(model: CompiledModel, plan: Plan, start: number): Wor
   const [emit, fault] = [module.function(HOST_SIGNATURE), module.function(HOST_SIGNATURE)];
   const host = { emit, fault, verdict, now, evaluate, sleepSets: plan.hasSleepSets ? sleepSetCells(area) : undefined };
   const emitted = model.write({ module, host, base: area.base });
-  const { initial, expand, members, checkState, checkedBits, mayTerminate, heap, ...addresses } = emitted;
+  const { initial, expand, members, checkState, checkedBits, mayTerminate, errorLocation, heap, ...addresses } =
+    emitted;
   const expansion = { ...expansionOf(plan, area), watchesStandstills: model.watchesStandstills };
   const transitions = members && new TransitionCache(module, members, expansion, emitted.end);
   transitions?.intercept(emit.code, fault.code);
