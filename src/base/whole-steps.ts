@@ -15,7 +15,7 @@ export function requireWholeSteps(
 ): void {
   if (model.time !== undefined)
     throw callError(
-      "E0546",
+      "E0547",
       `${user} needs a spec without time`,
       "`everystep check` decides the plain claims of this one",
     );
