@@ -2,12 +2,10 @@ import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import { unlessThrown } from "../base/unless-thrown.js";
 import type { Counters, Engine, EngineFactory, Symmetry } from "../engine/engine.js";
-import type { ClaimOutline } from "../engine/outline.js";
-import { excerptOf } from "../engine/outline.js";
+import { type ClaimOutline, excerptOf } from "../engine/outline.js";
 import { Permutations, USUAL_LABELLING_LIMIT } from "../engine/permutations.js";
 import type { SymmetryUsed } from "../engine/reduction.js";
-import type { RefinedSpec, TemporalSemantics } from "../engine/temporal.js";
-import { TooManyCases } from "../engine/temporal.js";
+import { type RefinedSpec, type TemporalSemantics, TooManyCases } from "../engine/temporal.js";
 import {
   EvaluationFault,
   type Fault,

@@ -227,10 +227,14 @@ export function keyAt(seed: number, position: number): number {
   return mix(mix(seed, position / 2 ** 32), position);
 }
 
-/** Hashes the lowest 32 bits of two numbers, with the finaliser of MurmurHash3. */
+/** Hashes the lowest 32 bits of two numbers. */
 export function mix(key: number, salt: number): number {
-  let bits = key ^ Math.imul((salt | 0) + 8, 0x9e3779b9);
-  bits = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b);
+  return finishHash(key ^ Math.imul((salt | 0) + 8, 0x9e3779b9));
+}
+
+/** The finaliser of MurmurHash3. Stored states and seeds depend on it. */
+export function finishHash(sum: number): number {
+  let bits = Math.imul(sum ^ (sum >>> 16), 0x85ebca6b);
   bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35);
   return bits ^ (bits >>> 16);
 }

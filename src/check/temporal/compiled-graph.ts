@@ -1,5 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import { unlessThrown } from "../../base/unless-thrown.js";
 import { type CompiledModel, FAULT, TRUE } from "../../engine/abi/abi.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
 import type { Engine } from "../../engine/engine.js";
@@ -67,15 +68,11 @@ export function requestedPredicates<S>(
     return [{ atom: present(semantics.atomOf?.(claim)), about: "state" }];
   }
   if (kind !== "property") return [];
-  try {
-    const property = semantics.property(claim);
-    const ofSteps = property.assumptions === undefined ? "step" : "actor";
-    return property.atoms.map((atom, index) => ({ atom, about: property.isStep(index) ? ofSteps : "state" }));
-  } catch (error) {
-    // The error is reported when the claim is checked.
-    if (error instanceof TooManyCases || error instanceof EvaluationFault) return [];
-    throw error;
-  }
+  // The error is reported when the claim is checked.
+  const property = unlessThrown([TooManyCases, EvaluationFault], () => semantics.property(claim));
+  if (property === undefined) return [];
+  const ofSteps = property.assumptions === undefined ? "step" : "actor";
+  return property.atoms.map((atom, index) => ({ atom, about: property.isStep(index) ? ofSteps : "state" }));
 }
 
 export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {

@@ -14,7 +14,7 @@ import {
   unwrapped,
 } from "../../typed/ir/ir.js";
 import { sizeOf } from "../../typed/ir/sizes.js";
-import { eachChild, eachStatement, hasPart, ownExpressions, subpatternsOf } from "../../typed/ir/visit.js";
+import { childrenOf, eachStatement, hasPart, ownExpressions, subpatternsOf } from "../../typed/ir/visit.js";
 import { initialExprOf } from "../../typed/program/program.js";
 import { MAX_SET_SIZE, MAX_STORED_INT } from "../../typed/values/domain.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
@@ -153,8 +153,7 @@ class OverflowFinder {
         return this.#ofResult(counted, greatestIn(initial) + this.#lengthOf(counted.mailbox));
       }
       default: {
-        const operands: Magnitude[] = [];
-        eachChild(expr, (child) => operands.push(this.#of(child)));
+        const operands = childrenOf(expr).map((child) => this.#of(child));
         const result = this.#ofOperation(expr, operands);
         return expr.type.kind === "bool" ? 0 : result;
       }

@@ -1,3 +1,4 @@
+import { countBits } from "../../search/rarity/columns.js";
 import { spend } from "../work.js";
 
 /** The truth of each atom of a scope, for one state and one value of each binder. Atom `a` is bit `a`. */
@@ -14,12 +15,6 @@ export type Cube = readonly Literal[];
 
 export function hasBit(bits: Int32Array, index: number): boolean {
   return (((bits[index >> 5] as number) >> index) & 1) === 1;
-}
-
-function countBits(word: number): number {
-  const pairs = word - ((word >>> 1) & 0x55555555);
-  const nibbles = (pairs & 0x33333333) + ((pairs >>> 2) & 0x33333333);
-  return Math.imul((nibbles + (nibbles >>> 4)) & 0x0f0f0f0f, 0x01010101) >>> 24;
 }
 
 function distanceBetween(first: View, second: View): number {

@@ -1,3 +1,4 @@
+import { unlessThrown } from "../../base/unless-thrown.js";
 import type { Datum } from "../../engine/datum.js";
 import { hasForm } from "../plain-data.js";
 import { entriesOf } from "../untyped-values.js";
@@ -15,15 +16,12 @@ class Misfit extends Error {}
 
 /** Returns undefined unless the type can be read and all values have it. */
 export function declaredForm(type: string, data: readonly Datum[]): Form | undefined {
-  try {
+  return unlessThrown([Misfit, RangeError], () => {
     const tokens = type.match(/->|<<|>>|\w+|\S/g) ?? [];
     const write = readType(tokens);
     data.forEach(write);
     return tokens.length === 0 ? { type, write } : undefined;
-  } catch (error) {
-    if (error instanceof Misfit || error instanceof RangeError) return undefined;
-    throw error;
-  }
+  });
 }
 
 function misfit(): never {

@@ -1,8 +1,8 @@
 import { type ArchiveForm, FlatReader } from "../../engine/abi/flat-form.js";
+import { finishHash } from "../../engine/draws.js";
 import { CachedRows } from "../storage/cached-rows.js";
 import type { Disk } from "../storage/disk.js";
 import type { FlatQueue } from "./flat-queue.js";
-import { mix } from "./key-adder.js";
 import { KeyIndex } from "./key-index.js";
 
 /** Shares of the memory. */
@@ -122,7 +122,7 @@ export class FlatIndex {
       one = Math.imul(one ^ (bytes[at] as number), 0x9e37_79b1);
       other = Math.imul(((other << 13) | (other >>> 19)) + (bytes[at] as number), 0x85eb_ca6b);
     }
-    this.#firstHash = mix(one + mix(other)) & this.#hashMask;
-    this.#secondHash = mix(other ^ mix(one)) & this.#hashMask;
+    this.#firstHash = finishHash(one + finishHash(other)) & this.#hashMask;
+    this.#secondHash = finishHash(other ^ finishHash(one)) & this.#hashMask;
   }
 }

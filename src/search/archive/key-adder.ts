@@ -1,4 +1,5 @@
 import type { FlatWriter } from "../../engine/abi/flat-form.js";
+import { finishHash } from "../../engine/draws.js";
 import type { DiskFile, OpenFile, SharedFile } from "../storage/disk.js";
 import { IndexReader, type SharedIndex } from "./key-index.js";
 
@@ -103,8 +104,8 @@ export class KeyAdder {
       one = Math.imul(one ^ (one >>> 15) ^ (buffer[at] as number), 0x9e37_79b1);
       other = Math.imul(((other << 13) | (other >>> 19)) + (buffer[at] as number), 0x85eb_ca6b);
     }
-    this.#first = mix(one + mix(other)) & this.#shared.hashMask;
-    this.#second = mix(other ^ mix(one)) & this.#shared.hashMask;
+    this.#first = finishHash(one + finishHash(other)) & this.#shared.hashMask;
+    this.#second = finishHash(other ^ finishHash(one)) & this.#shared.hashMask;
   }
 
   #isAt(position: number): boolean {
@@ -120,10 +121,4 @@ export class KeyAdder {
 
 export function recordWords(bytes: number): number {
   return 1 + ((bytes + 3) >>> 2);
-}
-
-export function mix(hash: number): number {
-  const once = Math.imul(hash ^ (hash >>> 16), 0x85eb_ca6b);
-  const twice = Math.imul(once ^ (once >>> 13), 0xc2b2_ae35);
-  return twice ^ (twice >>> 16);
 }

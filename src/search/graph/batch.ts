@@ -1,3 +1,4 @@
+import { leastEnough } from "../../base/bounds.js";
 import { type CompiledStatePredicates, FAULT } from "../../engine/abi/abi.js";
 import type { LoadedCode, RetainedStates } from "../packed/retained-states.js";
 import { clearMemory, Instance } from "../runtime/instance.js";
@@ -64,13 +65,8 @@ export class Block<C extends PlannedCode> extends Instance {
   branchAt(index: number, count: number): { readonly state: number; readonly branch: number } {
     const { views } = this;
     const { ends } = this.plan;
-    let [low, high] = [0, count - 1];
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (views.get(ends + 4 * middle) > index) high = middle;
-      else low = middle + 1;
-    }
-    return { state: low, branch: index - (low === 0 ? 0 : views.get(ends + 4 * (low - 1))) };
+    const state = leastEnough(-1, count - 1, (at) => views.get(ends + 4 * at) > index);
+    return { state, branch: index - (state === 0 ? 0 : views.get(ends + 4 * (state - 1))) };
   }
 }
 

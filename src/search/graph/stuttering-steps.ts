@@ -1,6 +1,7 @@
 import { present } from "../../base/present.js";
 import { type CompiledStatePredicates, TRUE } from "../../engine/abi/abi.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
+import { isSameAt } from "../cluster/words.js";
 import type { RetainedStates } from "../packed/retained-states.js";
 import { GraphBlock } from "./batch.js";
 import { BLOCK, BRANCH, BRANCHES } from "./batch-code.js";
@@ -64,7 +65,7 @@ class StutteringBlock extends GraphBlock {
       for (const end = words[(ends >>> 2) + at] ?? 0; branch < end; branch++) {
         const word = (out + BRANCH * branch) >>> 2;
         const target = targets + ((words[word] ?? 0) - 1) * bytes;
-        if (!hasSameWords(words, address >>> 2, target >>> 2, length)) continue;
+        if (!isSameAt(words, address >>> 2, words, target >>> 2, length)) continue;
         const compiled = words[word + 1] ?? 0;
         if (!this.#actors.has(compiled)) {
           interpreted ??= actorsOf(first + at);
@@ -80,9 +81,4 @@ class StutteringBlock extends GraphBlock {
     super.clearHeap();
     this.#actors.clear();
   }
-}
-
-function hasSameWords(words: Int32Array, one: number, other: number, count: number): boolean {
-  for (let word = 0; word < count; word++) if (words[one + word] !== words[other + word]) return false;
-  return true;
 }

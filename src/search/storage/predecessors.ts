@@ -1,3 +1,4 @@
+import { leastEnough } from "../../base/bounds.js";
 import { type Chunks, type Copy, Rows } from "./row-file.js";
 
 /*
@@ -95,14 +96,11 @@ export class Predecessors {
   #wideOf(state: number): number {
     const pair = new Uint32Array(2);
     const bytes = new Uint8Array(pair.buffer);
-    let [low, high] = [0, this.#wide.length - 1];
-    while (low < high) {
-      const middle = Math.ceil((low + high) / 2);
-      this.#wide.read(middle, bytes);
-      if ((pair[0] ?? 0) > state) high = middle - 1;
-      else low = middle;
-    }
-    this.#wide.read(low, bytes);
+    const later = leastEnough(0, this.#wide.length, (at) => {
+      this.#wide.read(at, bytes);
+      return (pair[0] ?? 0) > state;
+    });
+    this.#wide.read(later - 1, bytes);
     if (pair[0] !== state) throw new Error(`internal error: no branch index for state ${state}`);
     return pair[1] ?? 0;
   }

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import type { Disk, DiskFile } from "./disk.js";
 
 /*
@@ -165,11 +166,7 @@ export class Rows {
   }
 
   #writable(chunk: number): Uint8Array {
-    const held = this.#held.get(chunk);
-    if (held !== undefined) return held;
-    const taken = this.#chunks.take();
-    this.#held.set(chunk, taken);
-    return taken;
+    return cached(this.#held, chunk, () => this.#chunks.take());
   }
 
   #copy(chunk: number, at: number, into: Uint8Array, copy = copyNow): void {
@@ -189,11 +186,7 @@ export class Rows {
 
   #fileOf(chunk: number, disk: Disk): DiskFile {
     const index = Math.floor(chunk / FILE);
-    const known = this.#files.get(index);
-    if (known !== undefined) return known;
-    const file = disk.create(`${this.#name}-${index}`);
-    this.#files.set(index, file);
-    return file;
+    return cached(this.#files, index, () => disk.create(`${this.#name}-${index}`));
   }
 
   #removeFile(index: number): void {

@@ -1,7 +1,7 @@
 import { cached } from "../../base/cached.js";
 import type { Warning } from "../../base/warning.js";
 import type { Datum } from "../../engine/datum.js";
-import { mix } from "../../engine/draws.js";
+import { finishHash, mix } from "../../engine/draws.js";
 import type { Slowdown } from "../../engine/note.js";
 import { SearchCounters } from "../../engine/search-counters.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
@@ -265,9 +265,7 @@ export class Effects {
     this.randomNumbers += 1;
     this.#stream ??= this.#startOfStream();
     this.#stream = (this.#stream + 0x9e3779b9) | 0;
-    let bits = Math.imul(this.#stream ^ (this.#stream >>> 16), 0x85ebca6b);
-    bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35);
-    return Math.floor((((bits ^ (bits >>> 16)) >>> 0) / 2 ** 32) * bound);
+    return Math.floor(((finishHash(this.#stream) >>> 0) / 2 ** 32) * bound);
   }
 
   #get(key: Value): Value {

@@ -1,4 +1,5 @@
 import { isSwitchedOff } from "../../base/shortcuts.js";
+import { finishHash } from "../../engine/draws.js";
 import {
   domainOf,
   elementAt,
@@ -190,8 +191,5 @@ export class ImageHashes {
 }
 
 export function pair(first: number, second: number): number {
-  const sum = (Math.imul(first, 0x9e37_79b1) + second + 0x632b_e5ab) | 0;
-  const mixed = Math.imul(sum ^ (sum >>> 16), 0x85eb_ca6b);
-  const again = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2_ae35);
-  return again ^ (again >>> 16);
+  return finishHash((Math.imul(first, 0x9e37_79b1) + second + 0x632b_e5ab) | 0);
 }

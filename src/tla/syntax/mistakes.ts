@@ -1,8 +1,7 @@
 /* Messages for a token that the grammar does not allow, with a hint for each typical mistake. */
 
 import type { Correction } from "../../base/correction.js";
-import type { Diagnostic } from "../../base/diagnostic.js";
-import { correcting, didYouMean, type Hint, type Note, warning } from "../../base/diagnostic.js";
+import { correcting, type Diagnostic, didYouMean, type Hint, type Note, warning } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { suggest } from "../../base/suggest.js";
 import type { Cursor } from "./cursor.js";

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import { componentsOf, MAX_DENSE_KEYS, type Type } from "../../engine/types.js";
 import { hasSymbolicBound } from "./symbolic-bounds.js";
 
@@ -5,11 +6,7 @@ const sizes = new WeakMap<Type, number>();
 
 /** Infinite for `int`, for sequences without a bound, and beyond the range of a double. */
 export function sizeOf(type: Type): number {
-  const known = sizes.get(type);
-  if (known !== undefined) return known;
-  const size = computeSize(type);
-  sizes.set(type, size);
-  return size;
+  return cached(sizes, type, computeSize);
 }
 
 function computeSize(type: Type): number {

@@ -1,6 +1,7 @@
 import { Map as ImmutableMap, Set as ImmutableSet, List, type ValueObject } from "immutable";
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import { finishHash } from "../../engine/draws.js";
 import { componentsOf } from "../../engine/types.js";
 import type { Type } from "../ir/ir.js";
 import { haveSameItems } from "./small-tables.js";
@@ -284,13 +285,6 @@ function mixHash(sum: number, value: number): number {
   bits = (bits << 15) | (bits >>> 17);
   const next = sum ^ Math.imul(bits, 0x1b873593);
   return (Math.imul((next << 13) | (next >>> 19), 5) + 0xe6546b64) | 0;
-}
-
-function finishHash(sum: number): number {
-  let bits = sum;
-  bits = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b);
-  bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35);
-  return bits ^ (bits >>> 16);
 }
 
 /*

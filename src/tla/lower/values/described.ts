@@ -9,8 +9,7 @@ import {
 } from "../../values/index.js";
 import { operand } from "../../values/lazy-sets.js";
 import * as Tag from "../../values/nodes.js";
-import type { Guarded } from "../terms/index.js";
-import { ALWAYS, and, atMost, literal, NEVER, type Node, not, some } from "../terms/index.js";
+import { ALWAYS, and, atMost, type Guarded, literal, NEVER, type Node, not, some } from "../terms/index.js";
 import {
   computedTruth,
   functionOf,

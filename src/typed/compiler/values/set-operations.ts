@@ -46,25 +46,35 @@ export function defineChange(change: Change, of: Type, context: ModuleContext): 
 function defineSearch(of: Type, context: ModuleContext): DefinedFunction {
   return context.define(`search ${JSON.stringify(of)}`, ["i32", "i64"], ["i32"], (f, node, slot) => {
     const { code } = f;
-    const [low, high, middle, middleSlot] = f.locals("i32", "i32", "i32", "i64");
-    pushLength(node, of, f);
-    code.set(high).i32(0).set(low);
-    code.repeat((exit) => {
-      code.get(low).get(high).op("i32.ge_u").brIf(exit);
-      code.get(low).get(high).op("i32.add").i32(1).op("i32.shr_u").set(middle);
+    const middleSlot = f.local("i64");
+    const place = bisect(node, of, f, (middle) => {
       pushSlot(node, of, middle, f);
       code.tee(middleSlot).get(slot).op("i64.eq");
       code.if("none", () => code.get(middle).i32(1).op("i32.shl").i32(1).op("i32.or", "return"));
       code.get(slot).get(middleSlot);
       testSlotAfter(of, f);
-      code.if(
-        "none",
-        () => code.get(middle).i32(1).op("i32.add").set(low),
-        () => code.get(middle).set(high),
-      );
     });
-    code.get(low).i32(1).op("i32.shl");
+    code.get(place).i32(1).op("i32.shl");
   });
+}
+
+/** Writes a binary search in a node. `testAfter` returns if it finds the value. The result is where that belongs. */
+export function bisect(node: Local, of: Type, f: FunctionContext, testAfter: (middle: Local) => void): Local {
+  const { code } = f;
+  const [low, high, middle] = f.locals("i32", "i32", "i32");
+  pushLength(node, of, f);
+  code.set(high).i32(0).set(low);
+  code.repeat((exit) => {
+    code.get(low).get(high).op("i32.ge_u").brIf(exit);
+    code.get(low).get(high).op("i32.add").i32(1).op("i32.shr_u").set(middle);
+    testAfter(middle);
+    code.if(
+      "none",
+      () => code.get(middle).i32(1).op("i32.add").set(low),
+      () => code.get(middle).set(high),
+    );
+  });
+  return low;
 }
 
 export type MergeKind = "union" | "intersect" | "difference";
@@ -129,14 +139,9 @@ function createCursor(node: Local, of: Type, f: FunctionContext): Cursor {
 export function defineFind(of: Type, context: ModuleContext): DefinedFunction {
   return context.define(`find ${JSON.stringify(of)}`, ["i32", operandType(of)], ["i32"], (f, node, value) => {
     const { code } = f;
-    const [low, high, middle, order] = f.locals("i32", "i32", "i32", "i32");
+    const order = f.local("i32");
     const wanted = isWide(of) ? inMemory(of, value, 0) : inLocal(of, value);
-    pushLength(node, of, f);
-    code.set(high);
-    code.loop("none", (again) => {
-      code.get(low).get(high).op("i32.ge_u");
-      code.if("none", () => code.i32(0).op("return"));
-      code.get(low).get(high).op("i32.add").i32(1).op("i32.shr_u").set(middle);
+    bisect(node, of, f, (middle) => {
       const element = elementIn(node, of, middle, f);
       if (isOrdered(of)) {
         const image = f.local("i64");
@@ -150,14 +155,8 @@ export function defineFind(of: Type, context: ModuleContext): DefinedFunction {
       code.get(order).op("i32.eqz");
       code.if("none", () => code.i32(1).op("return"));
       code.get(order).i32(0).op("i32.lt_s");
-      code.if(
-        "none",
-        () => code.get(middle).i32(1).op("i32.add").set(low),
-        () => code.get(middle).set(high),
-      );
-      code.br(again);
     });
-    code.op("unreachable");
+    code.i32(0);
   });
 }
 

@@ -13,7 +13,6 @@ import {
   forEachElement,
   type NodeBuilder,
   popNode,
-  pushLength,
   toSlot,
 } from "./heap-nodes.js";
 import {
@@ -30,6 +29,7 @@ import {
   read,
   write,
 } from "./places.js";
+import { bisect } from "./set-operations.js";
 
 /*
  * A sparse map is a node with a pair (key, value) for each key whose value is not `none`, sorted by key
@@ -118,13 +118,9 @@ function defineFindKey(type: Type, context: ModuleContext): DefinedFunction {
   const keys = kindOf(type, "function").key;
   return context.define(`key ${JSON.stringify(of)}`, ["i32", operandType(keys)], ["i32"], (f, node, key) => {
     const { code } = f;
-    const [low, high, middle, order] = f.locals("i32", "i32", "i32", "i32");
+    const order = f.local("i32");
     const wanted = isWide(keys) ? inMemory(keys, key, 0) : inLocal(keys, key);
-    pushLength(node, of, f);
-    code.set(high).i32(0).set(low);
-    code.repeat((exit) => {
-      code.get(low).get(high).op("i32.ge_u").brIf(exit);
-      code.get(low).get(high).op("i32.add").i32(1).op("i32.shr_u").set(middle);
+    const place = bisect(node, of, f, (middle) => {
       const held = itemIn(elementIn(node, of, middle, f), 0);
       if (isOrdered(keys)) {
         testAfter(held, wanted, f);
@@ -134,12 +130,7 @@ function defineFindKey(type: Type, context: ModuleContext): DefinedFunction {
       code.tee(order).op("i32.eqz");
       code.if("none", () => code.get(middle).i32(1).op("i32.shl").i32(1).op("i32.or", "return"));
       code.get(order).i32(0).op("i32.lt_s");
-      code.if(
-        "none",
-        () => code.get(middle).i32(1).op("i32.add").set(low),
-        () => code.get(middle).set(high),
-      );
     });
-    code.get(low).i32(1).op("i32.shl");
+    code.get(place).i32(1).op("i32.shl");
   });
 }
