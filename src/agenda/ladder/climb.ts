@@ -80,7 +80,7 @@ export class Climb {
   }
 
   async #climb(pause: () => Promise<void>): Promise<void> {
-    const { model, rungs, onRung, covered, fixed = [] } = this.ground;
+    const { model, rungs, onRung, covered, isBeside, fixed = [] } = this.ground;
     let scout: Scout | undefined;
     while (this.end === undefined) {
       const { bounds } = scout ?? this.#rising;
@@ -120,7 +120,8 @@ export class Climb {
       const blocking = written.blockingOf(new Set(this.#watched));
       if (this.isSingle) this.end ??= "stopped";
       else this.#rising.raise(axes, found.counts.states, this.variant ? undefined : covered(), blocking);
-      scout = this.#rising.scout;
+      // Beside a plain check, random runs reach high counters sooner.
+      scout = isBeside ? undefined : this.#rising.scout;
       if (this.end === undefined) await pause();
     }
   }

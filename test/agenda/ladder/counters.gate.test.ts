@@ -1,7 +1,9 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { check } from "../../../src/agenda/check.js";
+import { Climb } from "../../../src/agenda/ladder/climb.js";
 import { type Axis, type Bounds, formatBounds } from "../../../src/base/bounds.js";
 import { present } from "../../../src/base/present.js";
+import { startClock } from "../../../src/check/clock.js";
 import type { InternalOptions } from "../../../src/check/options.js";
 import { parseBounds } from "../../../src/cli/option-values.js";
 import type { Bounded, Rung } from "../../../src/engine/result.js";
@@ -74,6 +76,36 @@ describe("the next rung", () => {
     });
     expect(scouts).toEqual([undefined, [2, "b"], [2, "a"]]);
   });
+});
+
+it.each([
+  { isBeside: false, hasScout: true },
+  { isBeside: true, hasScout: false },
+])("a ladder that is beside another search: $isBeside, runs a scout: $hasScout", async ({ isBeside, hasScout }) => {
+  const model = modelOf(TWO);
+  const rungs = rungsOf(model);
+  const rising = new Rising(rungs.lowest, []);
+  const raise = rising.raise.bind(rising);
+  // Each rung counts as large.
+  rising.raise = (axes, _states, ...rest) => raise(axes, 100_000, ...rest);
+  vi.spyOn(rungs, "risingFrom").mockReturnValue(rising);
+  const searches = vi.spyOn(rungs, "within");
+  const [stop, clock] = [new AbortController(), startClock({})];
+  const ground = {
+    model,
+    rungs,
+    options: { signal: stop.signal },
+    clock,
+    isBeside,
+    onRung() {},
+    covered: () => undefined,
+  };
+  const climb = new Climb(ground, rungs.lowest, false);
+  while (searches.mock.calls.length < 2) await climb.turns.take();
+  stop.abort();
+  while (!climb.turns.isOver) await climb.turns.take();
+  const [second] = present(searches.mock.calls[1]);
+  expect(Object.values(second.counters ?? {}).some((bound) => bound > 1000)).toBe(hasScout);
 });
 
 describe("a written bound that cuts nothing", () => {
