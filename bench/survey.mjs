@@ -146,5 +146,9 @@ const warmUps = [
 for (const args of warmUps) await inFolderOf(tiny, clones, (cwd) => measured(process.execPath, args, { cwd }));
 
 const results = [];
-for (const row of chosen) results.push(await inFolderOf(row, clones, (cwd) => measure(row, cwd, values)));
+for (const row of chosen) {
+  results.push(await inFolderOf(row, clones, (cwd) => measure(row, cwd, values)));
+  // An interrupted survey still has its rows.
+  console.error(tableOf(results.slice(-1), values).split("\n").at(-1));
+}
 console.log(`${about(machine(), "node bench/survey.mjs", Number(values.runs))}\n\n${tableOf(results, values)}`);
