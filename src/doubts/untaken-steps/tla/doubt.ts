@@ -10,6 +10,8 @@ export const untakenSteps: Doubt = { find: findIdleSteps };
 /** The disjuncts and cases that are never taken. Also withdraws the steps that are idle on purpose. */
 export const untakenCode: Doubt<TlaModel> = {
   review(result, search) {
+    // `everystep tlc` reports neither, and the causes take a twentieth of a short check of a large spec.
+    if (search.model.machine.options.staysInConstraints) return result;
     const noted = withUntakenBranches(result, search, (taken) => findUntakenArms(search.model, taken));
     return replaceRemarks("finding", noted, withoutDeliberate(search.model.machine, noted));
   },
