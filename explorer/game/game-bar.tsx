@@ -1,5 +1,6 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { isAtGame, isLow } from "../page/layout.js";
+import { PassTime } from "../page/next-steps/pass-time.jsx";
 import type { Session, Shown } from "../page/session/session.js";
 import { useReply } from "../page/widgets/use-reply.js";
 import type { Walk } from "../types.js";
@@ -68,6 +69,7 @@ export function GameBar({ session, shown, walk, turn }: GameProps) {
           badge={`${name}: ${value}`}
         />
       ))}
+      {!isOver && <PassTime session={session} shown={shown} take={(ticks) => play(session, walk, ticks)} />}
       {mayStop && (
         <button type="button" onClick={() => stop(session, walk)} title="Take no further step, for ever">
           Stop here

@@ -110,7 +110,10 @@ export function Targets({ stage, drawn, moves, take }: TargetsProps) {
           style={panel ? pointOf(panel.x, panel.y + panel.height / 2) : {}}
           name="Other steps"
           badge={
-            (!panel && others.length === 1 && others[0]?.step.step.says && others[0].text) ||
+            (!panel &&
+              others.length === 1 &&
+              (others[0]?.step.step.says || others[0]?.step.step.isTick) &&
+              others[0].text) ||
             pluralize(countOf(others), "other step")
           }
           choices={choicesOf(others)}

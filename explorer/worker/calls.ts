@@ -74,6 +74,7 @@ export const calls = {
   standingOf: lazy(async () => (await import("./game/standing.js")).standingOf),
   roadsOfSteps: lazy(async () => (await import("./game/roads.js")).roadsOfSteps),
   forcedSteps: lazy(async () => (await import("./game.js")).forcedSteps),
+  passTime: lazy(async () => (await import("./pass-time.js")).passTime),
   describeMoves: lazy(async () => (await import("./game/review.js")).describeMoves),
   rightModelOf: lazy(async () => (await import("./game/review.js")).rightModelOf),
   runOfGame: lazy(async () => (await import("./game/written-run.js")).runOfGame),

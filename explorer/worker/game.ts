@@ -8,6 +8,7 @@ import { sanitize } from "../../src/report/printable-text.js";
 import { formatChoices, formatStep } from "../../src/report/step.js";
 import { lazyAccountsOf } from "../../src/report/steps/step-account.js";
 import { phrasesOf } from "../../src/report/steps/step-phrases.js";
+import { formatTicks } from "../../src/report/ticks.js";
 import { formatDatum, inLanguage } from "../../src/report/values.js";
 import type { SpecInput, Walk } from "../types.js";
 import { stepperOf } from "./compile.js";
@@ -130,7 +131,7 @@ function listMoves(stepper: Stepper, walk: Walk): readonly Move[] {
     return {
       step,
       account,
-      text: account?.sentence ?? formatStep(step.step),
+      text: step.step.isTick ? formatTicks(1) : (account?.sentence ?? formatStep(step.step)),
       phrases: phrases.filter(({ kind }) => kind !== "read").map(({ text }) => text),
       actor: account?.participant,
       receives: posts("receive"),

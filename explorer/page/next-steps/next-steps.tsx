@@ -13,6 +13,7 @@ import { Fold } from "../widgets/fold.jsx";
 import { Prose } from "../widgets/prose.jsx";
 import { Avoidability } from "./avoidability.jsx";
 import { byProcess } from "./by-process.js";
+import { PassTime } from "./pass-time.jsx";
 import { stepNumbers } from "./step-keys.js";
 
 /** More steps than these are shown on request. */
@@ -31,6 +32,14 @@ export function NextSteps({ session }: { readonly session: Session }) {
         <h3 id="next-title">
           <Fold panel="Next steps">Next steps</Fold>
         </h3>
+        {isOpen && (
+          <PassTime
+            session={session}
+            shown={shown}
+            class="link"
+            take={(ticks) => session.enqueue(() => session.extend(ticks))}
+          />
+        )}
         {isOpen && shown.view.steps.length > 1 && (
           <button
             type="button"

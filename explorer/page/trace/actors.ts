@@ -35,7 +35,7 @@ function colourOf(name: string, actors: readonly string[]): number {
  */
 export function colourByParticipant(walk: Steps, view: Names): (step: TraceStep) => string {
   const { order, nameOf } = listParticipants(walk, view);
-  return (step) => (step.kind === "lose" ? "" : actorClass(nameOf(step), order));
+  return (step) => (step.kind === "lose" || step.isTick ? "" : actorClass(nameOf(step), order));
 }
 
 /** Gives each column of a diagram the colour that its steps have in the lists, or a free one if another has that. */
@@ -59,7 +59,7 @@ function listParticipants(walk: Steps, view: Names) {
     return laneFinder({ variables: view.variables, states: [{ ...walk.start, step: undefined }, ...later] });
   });
   const { actors, processes } = view;
-  const steps = [...walk.steps, ...view.steps].filter(({ step }) => step.kind !== "lose");
+  const steps = [...walk.steps, ...view.steps].filter(({ step }) => step.kind !== "lose" && !step.isTick);
   const names = new Set(steps.map(({ step }) => nameOf(step)));
   const functions = walk.start.values.map((value) => keysOf(value).map(formatDatum));
   // With `by "general {g}"`, the participant of the key 1 is "general 1".

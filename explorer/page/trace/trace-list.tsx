@@ -4,6 +4,7 @@ import { tagsOf } from "../../../src/report/messages/step-tags.js";
 import { formatLoopNote } from "../../../src/report/rising-loop.js";
 import type { StepAccount } from "../../../src/report/steps/step-account.js";
 import { phrasesOf, rowPhrasesOf } from "../../../src/report/steps/step-phrases.js";
+import { firstOfRow, formatNumbers, formatTickRow, isMerged } from "../../../src/report/ticks.js";
 import { weaknessOf } from "../../induction/weakness.js";
 import type { Session, Shown } from "../session/session.js";
 import { moveFocus, rovingItem } from "../widgets/roving-focus.js";
@@ -144,14 +145,25 @@ function Steps({ session, shown, steps, first, current, colourOf, failure }: Ste
   const weak = weaknessOf(session)?.name;
   const ofCall = selectedStepsOf(shown);
   const end = first + steps.length;
+  const { walk } = shown;
+  const pathOf = () => ({
+    states: [
+      { ...walk.start, step: undefined },
+      ...walk.steps.map(({ step, state = walk.start }) => ({ ...state, step })),
+    ],
+    isKept: (at: number) => at === current || at === walk.back?.to || Boolean(walk.steps[at - 1]?.breaks.length),
+  });
   const lastNearby = shown.walk.steps[end + NEARBY_STEPS] ?? shown.walk.steps.at(-1);
   const accounts = useMemo(() => describeTaken(shown, first, end), [first, lastNearby]);
   // A step by hand replaces the rest of the walk, so the last step identifies a chunk.
-  return useMemo(
-    () => (
+  return useMemo(() => {
+    const path = steps.some(({ step }) => step.isTick) ? pathOf() : undefined;
+    return (
       <>
         {steps.map((step, index) => {
           const at = first + index + 1;
+          if (path && isMerged(path, at)) return null;
+          const ticks = path && step.step.isTick && formatTickRow(path, at);
           const isFailure = step === steps.at(-1) && failure !== undefined && !step.breaks.includes(failure);
           const breaks = isFailure ? [...step.breaks, failure] : step.breaks;
           return (
@@ -163,9 +175,9 @@ function Steps({ session, shown, steps, first, current, colourOf, failure }: Ste
                 {...rovingItem(at === current)}
                 onClick={() => session.go(at)}
               >
-                <span class="number">{at}</span>{" "}
+                <span class="number">{formatNumbers(path ? firstOfRow(path, at) : at, at)}</span>{" "}
                 <span class="what">
-                  <StepName step={withoutTags(step.step)} hasChoices={at === current} />
+                  {ticks || <StepName step={withoutTags(step.step)} hasChoices={at === current} />}
                   <Mark step={step.step} />
                   {!weak && breaks.length > 0 && <span class="breaks"> ✗ {breaks.join(", ")}</span>}
                   {weak && breaks.includes(weak) && <span class="breaks"> ↛ {weak} is false</span>}
@@ -176,9 +188,8 @@ function Steps({ session, shown, steps, first, current, colourOf, failure }: Ste
           );
         })}
       </>
-    ),
-    [session, steps.at(-1), first, current, colours.join(), failure, accounts, weak, ofCall],
-  );
+    );
+  }, [session, steps.at(-1), first, current, colours.join(), failure, accounts, weak, ofCall]);
 }
 
 /** `isWhole`: also with what the sentence stands for. */

@@ -1,0 +1,31 @@
+import type { StepperStep } from "everystep";
+import type { Session, Shown } from "../session/session.js";
+
+interface PassTimeProps {
+  readonly session: Session;
+  readonly shown: Shown;
+  readonly class?: string;
+  readonly take: (ticks: readonly StepperStep[]) => void;
+}
+
+/** A button for all ticks until something changes. There is none if no tick can pass. */
+export function PassTime({ session, shown, take, ...rest }: PassTimeProps) {
+  const { spec, walk, position, view } = shown;
+  if (!view.steps.some(({ step }) => step.isTick)) return null;
+  const pass = async (): Promise<void> => {
+    const state = walk.steps[position - 1]?.state ?? walk.start;
+    const ticks = await session.workers.stepper.call("passTime", { spec, state });
+    // They are the ticks out of that state only.
+    if (session.shown.peek() === shown) take(ticks);
+  };
+  return (
+    <button
+      type="button"
+      {...rest}
+      onClick={() => pass().catch(session.reportError)}
+      title="Let ticks pass until a step or a claim changes"
+    >
+      Let time pass
+    </button>
+  );
+}
