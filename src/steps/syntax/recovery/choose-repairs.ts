@@ -10,6 +10,7 @@ import { PHRASES } from "./mistake-tables/phrases.js";
 import { PROGRESS } from "./mistake-tables/progress.js";
 import { SIGNS } from "./mistake-tables/signs.js";
 import { STATEMENTS } from "./mistake-tables/statements.js";
+import { TIME } from "./mistake-tables/time.js";
 import { OPTIONAL_TYPES, TYPES, VARIANTS } from "./mistake-tables/types.js";
 import { WORDS } from "./mistake-tables/words.js";
 import { foreignArms, indentedBlocks, restartsFromOutside, shorthandFields } from "./mistakes/blocks.js";
@@ -232,6 +233,7 @@ function lineAt(failure: ParseFailure, index: number): readonly Token[] {
 const RULES: readonly (readonly string[] | ((failure: ParseFailure) => readonly Repair[]))[] = [
   runLines,
   otherBases,
+  TIME,
   lineNumbers,
   OPTIONAL_TYPES,
   reservedWordsDeclared,
