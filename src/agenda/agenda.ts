@@ -1,5 +1,6 @@
 import { present } from "../base/present.js";
 import { type Clock, mustYield, startClock } from "../check/clock.js";
+import { staysInside } from "../check/hangs/rising-loops.js";
 import type { InternalOptions } from "../check/options.js";
 import type { Profile } from "../check/outcome/profile.js";
 import { shortestFailureIn } from "../check/outcome/trace.js";
@@ -194,7 +195,7 @@ export class Agenda {
     this.#finds.push(withFinder(find, finder));
     this.#finds.sort((one, other) => shortestFailureIn(one) - shortestFailureIn(other));
     this.facts.hasFailure = true;
-    this.facts.isEndless ||= find.claims.some(({ trace }) => trace?.loop?.rising && !trace.loop.rising.leaves);
+    this.facts.isEndless ||= find.claims.some(({ trace }) => staysInside(trace?.loop?.rising));
   }
 
   /** Returns the result of the whole check, and reports its profile. */

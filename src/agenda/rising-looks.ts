@@ -16,6 +16,9 @@ import type { Task, Turn } from "./task.js";
 /** In work of the check, for each worker. A further look is due whenever that has grown by the factor. */
 const LOOKS = { first: 3_000_000, growth: 2 };
 
+/** These follow at once if a look shows that the spec is endless, and no other task has. */
+const SPARE_LOOKS = 6;
+
 /** For each property, after a search that constraints have made finite. */
 const WORK_PAST_CONSTRAINTS = 1_500_000;
 
@@ -28,13 +31,17 @@ export class RisingLooks implements Task {
 
   async run(turn: Turn): Promise<undefined> {
     let due = LOOKS.first * (this.agenda.options.workers ?? 1);
+    let spare = SPARE_LOOKS;
     let search: HangSearch | undefined;
     const isDue = (): boolean => (this.lassos.size > 0 || turn.work >= due) && !turn.facts.isDeciding && this.#isWanted;
     while (await turn.until(isDue)) {
       search ??= this.#start(() => true);
       if (search === undefined || search.claims.length === 0) return;
-      if (this.lassos.size === 0) due = LOOKS.growth * turn.work;
-      await turn.spend(await this.#look(search));
+      const isGuided = this.lassos.size > 0;
+      const work = await this.#look(search);
+      const isRepeated = isGuided || (search.rising.hasEndlessRun && !turn.facts.isEndless && spare-- > 0);
+      if (!isRepeated) due = LOOKS.growth * turn.work;
+      await turn.spend(work);
     }
   }
 

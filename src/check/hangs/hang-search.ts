@@ -28,8 +28,6 @@ import { shortenHang } from "./shorten-hang.js";
 const PAUSE = 250_000;
 
 export interface HangOptions extends RisingOptions {
-  /** True to take no runs with fair tails. */
-  readonly isRisingOnly?: boolean | undefined;
   readonly signal?: Signal | undefined;
   /** Called before a hang is described. */
   readonly onFailure?: ((untraced: Failures) => void) | undefined;
@@ -53,6 +51,7 @@ export class HangSearch {
   /** The properties that it can refute, and has not yet. */
   claims: readonly number[];
   readonly runs: CompiledLoops<unknown>;
+  readonly rising: RisingLoops<unknown>;
   readonly #judge: HangJudge<unknown>;
   readonly #entries: readonly Entry[];
   #sought = 0;
@@ -70,11 +69,12 @@ export class HangSearch {
     this.#judge = judge;
     this.claims = claims.filter((claim) => judge.mayJudge(claim));
     this.runs = new CompiledLoops(judge, this.claims, options);
+    this.rising = new RisingLoops(judge, () => this.claims, options);
     this.#entries = [...this.#listSources(), ...more].map((source) => ({ source, work: 0, isIdle: false }));
   }
 
   #listSources(): readonly LoopSource<unknown>[] {
-    const rising = new RisingLoops(this.#judge, () => this.claims, this.options);
+    const { rising } = this;
     if (this.options.isRisingOnly) return [rising];
     return this.claims.some((claim) => this.#judge.ruleOf(claim)) ? [rising, this.runs] : [this.runs];
   }

@@ -3,7 +3,7 @@ import { unlessThrown } from "../../base/unless-thrown.js";
 import { mix } from "../../engine/draws.js";
 import { actorKeyOf } from "../../engine/label-step.js";
 import type { Distance, LoopSource, RealLoop, RisingRule } from "../../engine/language/loops.js";
-import type { ClaimResult, Trace } from "../../engine/result.js";
+import type { ClaimResult, Rising, Trace } from "../../engine/result.js";
 import { visitBranches } from "../../engine/transition-system.js";
 import type { RunLimits } from "./compiled-loops.js";
 import { EVALUATION, type HangJudge } from "./judge.js";
@@ -31,6 +31,8 @@ const ROUNDS = [1, 2, 3, 4];
 const PLAIN_EVERY = 5;
 
 export interface RisingOptions extends RunLimits {
+  /** True to take no runs with fair tails. */
+  readonly isRisingOnly?: boolean | undefined;
   /** Properties that a loop violates in a renumbered variant. The source removes each when it follows the loop. */
   readonly lassos?: Set<ClaimResult> | undefined;
 }
@@ -45,6 +47,8 @@ type Offer<S> = (loop: RealLoop<S>) => boolean;
 export class RisingLoops<S> implements LoopSource<S> {
   /** Each property has its own rule, so they take turns. */
   claims: readonly number[] = [];
+  /** True once a sample has a loop that repeats for ever inside the constraints, which need be no hang. */
+  hasEndlessRun = false;
   #samples = 0;
   /** The samples in a row without a raised loop. For every four, the source skips a turn after each. */
   #vain = 0;
@@ -69,12 +73,14 @@ export class RisingLoops<S> implements LoopSource<S> {
       this.#follow(guide, offer);
       return EVALUATION;
     }
-    if (open.length === 0 || this.#skipped++ < this.#vain >> 2) return 0;
+    const isSkipped = !this.options.isRisingOnly && this.#skipped++ < this.#vain >> 2;
+    if (open.length === 0 || isSkipped) return 0;
     this.claims = [present(open[this.#samples % open.length])];
     const seed = mix(this.options.seed, this.#samples++) >>> 0;
     const { loops, work } = this.#rule.sample(seed, this.#adversaryOf(seed));
     [this.#vain, this.#skipped] = [loops.length > 0 ? 0 : this.#vain + 1, 0];
 
+    this.hasEndlessRun ||= loops.some((loop) => staysInside(this.#rule.risingOf(loop)));
     this.#offerShortest(loops, offer);
     return Math.max(1, work);
   }
@@ -184,4 +190,9 @@ export class RisingLoops<S> implements LoopSource<S> {
     this.judge.work += EVALUATION;
     return actorKeyOf(this.judge.engine.describeStep(state, branch));
   }
+}
+
+/** True if the loop rises, and no round leaves a constraint. */
+export function staysInside(rising: Omit<Rising, "to"> | undefined): boolean {
+  return rising !== undefined && rising.leaves === undefined;
 }
