@@ -8,7 +8,7 @@ import { sanitize } from "../../src/report/printable-text.js";
 import { formatChoices, formatStep } from "../../src/report/step.js";
 import { lazyAccountsOf } from "../../src/report/steps/step-account.js";
 import { phrasesOf } from "../../src/report/steps/step-phrases.js";
-import { formatTicks } from "../../src/report/ticks.js";
+import { formatTicks } from "../../src/report/steps/ticks.js";
 import { formatDatum, inLanguage } from "../../src/report/values.js";
 import type { SpecInput, Walk } from "../types.js";
 import { stepperOf } from "./compile.js";

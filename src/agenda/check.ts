@@ -67,21 +67,17 @@ function listTasks(agenda: Agenda, attempts: Attempts, { first, runs, rarity, lo
  * @throws RangeError if `options.claims` names a claim that the spec does not have
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
-export async function check(model: Outline, given: InternalOptions = {}): Promise<CheckResult> {
-  if (model.time === undefined) return runAgenda(model, given);
-  const tell = (result: CheckResult): CheckResult => checkInRealTime(result, model);
+export async function check(model: Outline, wanted: InternalOptions = {}): Promise<CheckResult> {
+  const tell = (result: CheckResult): CheckResult => (model.time ? checkInRealTime(result, model) : result);
   const onProvisional: InternalOptions["onProvisional"] =
-    given.onProvisional && ((result, seconds) => given.onProvisional?.(tell(result), seconds));
-  return tell(await runAgenda(model, { ...given, onProvisional }));
-}
-
-async function runAgenda(model: Outline, given: InternalOptions): Promise<CheckResult> {
-  if (given.hunt) return hunt(model, given);
+    wanted.onProvisional && ((result, seconds) => wanted.onProvisional?.(tell(result), seconds));
+  const given = { ...wanted, onProvisional };
+  if (given.hunt) return tell(await hunt(model, given));
   const agenda = new Agenda(model, { maySeekBugs: given.seed !== undefined, ...given });
   const { options, clock } = agenda;
   const { bounded = model.chosen?.bounds } = given;
   const alone = bounded && (await checkInBounds(bounded, agenda));
-  if (alone) return agenda.conclude(alone);
+  if (alone) return tell(agenda.conclude(alone));
 
   // The tasks take turns until one has a result.
   const attempts = new Attempts(model, options, clock);
@@ -105,7 +101,7 @@ async function runAgenda(model: Outline, given: InternalOptions): Promise<CheckR
   );
   const walked = await agenda.time(RUNS, () => runs.walkAfterCut(pastDeadlock));
   await agenda.time(RARITY, () => rarity.searchAfterCut(walked));
-  return agenda.conclude(walked);
+  return tell(agenda.conclude(walked));
 }
 
 /** Returns undefined if the spec needs no bounds. */

@@ -4,7 +4,7 @@ import { abridgeList, pluralize } from "./phrases.js";
 import { hasForm, isEqual, without } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";
 import { formatLoopNote } from "./rising-loop.js";
-import { firstOfRow, formatNumbers, formatTicks, isMerged } from "./ticks.js";
+import { firstOfRow, formatNumbers, formatTicks, isMerged } from "./steps/ticks.js";
 import type { Figure } from "./titled-traces.js";
 import { type Column, type ColumnGroup, OUT_OF_SCOPE } from "./trace-columns.js";
 import { keysOf } from "./untyped-values.js";

@@ -4,9 +4,9 @@ import { present } from "../../../src/base/present.js";
 import { detailOf, stateFingerprint, stepFingerprint } from "../../fingerprints.js";
 import type { SpecInput, Walk } from "../../types.js";
 import { stepperOf } from "../../worker/compile.js";
+import { passTime } from "../../worker/game/pass-time.js";
 import { standingOf } from "../../worker/game/standing.js";
 import { turnAfter } from "../../worker/game.js";
-import { passTime } from "../../worker/pass-time.js";
 import { replayLink, replayTrace } from "../../worker/walks.js";
 
 const text = `spec Timer

@@ -1,5 +1,5 @@
 import { formatRises } from "../../report/rising-loop.js";
-import { formatNumbers } from "../../report/ticks.js";
+import { formatNumbers } from "../../report/steps/ticks.js";
 import { type Flow, type Font, flow, type Run } from "../text.js";
 import type { Fact, Form, Story } from "./layout.js";
 

@@ -12,7 +12,7 @@ import { drawSpaceTime } from "../../report/messages/space-time-diagram.js";
 import { findCrashes, tagsOf } from "../../report/messages/step-tags.js";
 import { findWitnesses } from "../../report/messages/witnesses.js";
 import { sanitize } from "../../report/printable-text.js";
-import { isMerged } from "../../report/ticks.js";
+import { isMerged } from "../../report/steps/ticks.js";
 import { inLanguage } from "../../report/values.js";
 import { formatStorySvg } from "../svg-file.js";
 import { arrowsOf, factsOf } from "./facts.js";

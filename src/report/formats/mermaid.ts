@@ -10,7 +10,7 @@ import { describeRising } from "../rising-loop.js";
 import { formatStep } from "../step.js";
 import { type LazyAccounts, lazyAccountsOf, type StepAccount } from "../steps/step-account.js";
 import { rowPhrasesOf } from "../steps/step-phrases.js";
-import { formatTickRow, isMerged } from "../ticks.js";
+import { formatTickRow, isMerged } from "../steps/ticks.js";
 import type { TitledTrace } from "../titled-traces.js";
 
 /*

@@ -9,7 +9,6 @@ import { groupBy, hasForm, isEqual } from "../plain-data.js";
 import { sanitize } from "../printable-text.js";
 import { listChanges, type StateChange } from "../state-changes.js";
 import { findKeptCopies, formatMailbox, hasReadsInSentence } from "../step.js";
-import { formatTickRow } from "../ticks.js";
 import { isCompound } from "../untyped-values.js";
 import { isShort } from "./differences.js";
 import { findMissedWrites, type MissedWrite } from "./missed-writes.js";
@@ -25,6 +24,7 @@ import {
   valuesAround,
 } from "./places.js";
 import { findRaces, type Race } from "./races.js";
+import { formatTickRow } from "./ticks.js";
 
 /** What a step did, as data. Every view of a trace words its steps from this. Names are in the current language. */
 export interface StepAccount {

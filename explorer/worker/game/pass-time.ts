@@ -1,7 +1,7 @@
 import type { StepperState, StepperStep } from "everystep";
-import { formatStep } from "../../src/report/step.js";
-import type { SpecInput } from "../types.js";
-import { stepperOf } from "./compile.js";
+import { formatStep } from "../../../src/report/step.js";
+import type { SpecInput } from "../../types.js";
+import { stepperOf } from "../compile.js";
 
 const MAX_TICKS = 1000;
 

@@ -1,6 +1,6 @@
-import { present } from "../base/present.js";
-import type { Trace, TraceState } from "../engine/result.js";
-import { pluralize } from "./phrases.js";
+import { present } from "../../base/present.js";
+import type { Trace, TraceState } from "../../engine/result.js";
+import { pluralize } from "../phrases.js";
 
 /*
  * What all views need of time. A trace has a state for each tick, and a view has one row for the ticks in a row:
