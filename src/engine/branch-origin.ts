@@ -6,7 +6,7 @@ export interface BranchOrigin {
   actor: number;
   /** The sum of the indices that the branch has taken in each `either` or `\/`. Negative for a crash or a loss. */
   alternative: number;
-  /** Only in a calm run: what the branch does with its first message. See `transferOf`. */
+  /** Only in a calm run: what the branch does with its first message. See `transferOf`, and `EmitTarget.atoms`. */
   transfer: number;
 }
 

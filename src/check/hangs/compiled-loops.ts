@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import { mix } from "../../engine/draws.js";
 import type { LoopSource, RealLoop } from "../../engine/language/loops.js";
 import { languageOf } from "../../languages.js";
@@ -83,10 +84,13 @@ export class CompiledLoops<S> implements LoopSource<S> {
   #started(): FairRuns<S> | undefined {
     const { judge, limits } = this;
     while (this.#runs === undefined && this.#code !== undefined) {
-      const ground = groundOf(judge.engine.model, [], this.#code === "interned", "all");
+      const atomsOf = (claim: number) =>
+        judge.stateAtomsOf(claim).map((at) => present(judge.propertyOf(claim).atoms[at]));
+      const atoms = [...new Set(this.claims.flatMap(atomsOf))];
+      const ground = groundOf(judge.engine.model, [], this.#code === "interned", atoms);
       const maxLength = Math.min(MAX_STEPS, limits.maxLength ?? Infinity);
       if (ground === undefined) this.#giveUpCode();
-      else this.#runs = new FairRuns(new RunGraph(ground, judge), mix(limits.seed, 0), maxLength);
+      else this.#runs = new FairRuns(new RunGraph(ground, judge, atoms), mix(limits.seed, 0), maxLength);
     }
     return this.#runs;
   }

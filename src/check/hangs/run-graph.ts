@@ -1,10 +1,12 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import { FAULT, TRUE } from "../../engine/abi/abi.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
 import { combine } from "../../engine/abi/value-tree.js";
 import type { BranchOrigin } from "../../engine/branch-origin.js";
 import { PLAIN_DRAW } from "../../engine/draws.js";
 import type { RealLoop } from "../../engine/language/loops.js";
+import type { Atom } from "../../engine/temporal.js";
 import type { FairGroups } from "../../liveness/fairness.js";
 import { fairGroupsOf } from "../../liveness/formula-groups.js";
 import { type Ground, ITERATIONS_PER_WORK, keyOfState } from "../../search/rarity/ground.js";
@@ -28,6 +30,8 @@ export interface RunState<S> {
   isInside: boolean;
   steps?: readonly RunStep<S>[];
   state?: S;
+  /** By the index of a compiled atom. */
+  truths?: number[];
 }
 
 /** It changes the state. */
@@ -46,16 +50,22 @@ export class RunGraph<S> {
   /** In the unit of `Ground.work`. It is apart from that, which limits a round of the search by rarity. */
   work = 0;
   readonly #fairness: FairGroups;
+  readonly #indices: ReadonlyMap<Atom, number>;
+  readonly #successor: Uint32Array;
   readonly #nodes = new Map<number, RunState<S>>();
   readonly #nodesOfStates = new WeakMap<object, RunState<S>>();
   readonly #guesses = new Map<number, Guess>();
   /** What the judge has said about the fairness of loops, by a hash of their states. */
   readonly #verdicts = new Map<number, boolean>();
 
+  /** @param atoms those that the code of the ground may have */
   constructor(
     readonly ground: Ground,
     readonly judge: HangJudge<S>,
+    atoms: readonly Atom[],
   ) {
+    this.#indices = new Map(atoms.map((atom, index) => [atom, index]));
+    this.#successor = new Uint32Array(ground.width);
     this.#fairness = fairGroupsOf(judge.semantics);
   }
 
@@ -71,7 +81,7 @@ export class RunGraph<S> {
 
   nodeOf(words: Uint32Array): RunState<S> {
     const key = keyOfState(words);
-    return cached(this.#nodes, key, () => ({ words, key, isInside: true }));
+    return cached(this.#nodes, key, () => ({ words: words.slice(), key, isInside: true }));
   }
 
   stateOf(node: RunState<S>): S {
@@ -123,30 +133,47 @@ export class RunGraph<S> {
   }
 
   guessOf(from: RunState<S>, step: RunStep<S>): Guess {
-    const origin = originOf(step);
-    if (!this.#guesses.has(origin)) this.learn(from);
-    return present(this.#guesses.get(origin));
+    return this.#guesses.get(originOf(step)) ?? this.#learn(from, step);
   }
 
-  /** Asks the interpreter for the groups of all steps of a state. */
+  /** Corrects the guesses by the steps of a state. Those of interned code hardly ever err, so one step suffices. */
   learn(node: RunState<S>): void {
-    const actors = new Map(this.judge.stepsOf(this.stateOf(node)).map(({ branch, actor }) => [branch, actor]));
-    for (const step of this.stepsOf(node)) {
-      const groups = this.#fairness.groupsOf(actors.get(step.branch) ?? 0);
-      const { always = groups, sometimes = [] } = this.#guesses.get(originOf(step)) ?? {};
-      this.#guesses.set(originOf(step), {
-        always: always.filter((group) => groups.includes(group)),
-        sometimes: [...new Set([...sometimes, ...groups])],
-      });
-    }
+    const steps = this.stepsOf(node);
+    for (const [at, step] of steps.entries()) if (!step.transfer || at === node.key % steps.length) this.#learn(node, step);
+  }
+
+  /** Asks the interpreter for the groups of a step. */
+  #learn(from: RunState<S>, step: RunStep<S>): Guess {
+    const { judge } = this;
+    const state = this.stateOf(from);
+    const actor =
+      judge.semantics.ofWalks?.actorOf(state, this.stateOf(step.next)) ??
+      judge.stepsOf(state).find(({ branch }) => branch === step.branch)?.actor;
+    const groups = this.#fairness.groupsOf(actor ?? 0);
+    const { always = groups, sometimes = [] } = this.#guesses.get(originOf(step)) ?? {};
+    const guess = {
+      always: always.filter((group) => groups.includes(group)),
+      sometimes: [...new Set([...sometimes, ...groups])],
+    };
+    this.#guesses.set(originOf(step), guess);
+    return guess;
   }
 
   truthsOf(claim: number): AtomTruth<RunState<S>> {
-    const truthOf = this.judge.truthsOf(claim);
+    const [{ atoms }, interpreted] = [this.judge.propertyOf(claim), this.judge.truthsOf(claim)];
     return (atom, node, next) => {
       this.work += 1 / 16;
-      return truthOf(atom, this.stateOf(node), next && this.stateOf(next));
+      const index = this.#indices.get(present(atoms[atom]));
+      const truth = index === undefined ? FAULT : this.#truthAt(index, node);
+      return truth < FAULT ? truth === TRUE : interpreted(atom, this.stateOf(node), next && this.stateOf(next));
     };
+  }
+
+  #truthAt(index: number, node: RunState<S>): number {
+    node.truths ??= [];
+    node.truths[index] ??= this.ground.walker.truthAt(index, node.words);
+    this.work += this.ground.walker.takeIterations() / ITERATIONS_PER_WORK;
+    return node.truths[index];
   }
 
   /** True if the loop seems to violate one of the properties, and the judge finds its fairness right. */
@@ -199,12 +226,14 @@ export class RunGraph<S> {
   #endOf(branch: number): RunState<S> {
     const { walker } = this.ground;
     const { size } = this.#nodes;
-    const node = this.nodeOf(walker.wordsOf(branch));
+    walker.copyTo(branch, this.#successor);
+    const node = this.nodeOf(this.#successor);
     if (this.#nodes.size > size) node.isInside = walker.check(branch);
     return node;
   }
 }
 
-function originOf({ transition, actor, alternative }: BranchOrigin): number {
-  return combine(combine(transition, actor), alternative);
+/** Interned code knows which steps have the same groups: see `EmitTarget.atoms`. */
+function originOf({ transition, actor, alternative, transfer }: BranchOrigin): number {
+  return transfer || combine(combine(transition, actor), alternative);
 }

@@ -106,6 +106,14 @@ export class CompiledWalker implements Walker {
     return this.#expandFrom(0);
   }
 
+  /** Evaluates one of `EmitTarget.atoms` in a result of `wordsOf`. The last expansion becomes invalid. */
+  truthAt(atom: number, words: Uint32Array): number {
+    const [{ instance }, { atoms, plan }] = [this.#loaded, this.code];
+    if (atoms[atom] === undefined) return FAULT;
+    instance.views.words.set(words, plan.current / 4);
+    return instance.call(atoms[atom], plan.current);
+  }
+
   /** Returns a copy of a packed successor, or of the current state. */
   wordsOf(branch?: number): Uint32Array {
     const address = branch === undefined ? this.code.plan.current : this.#addressOf(branch);

@@ -46,6 +46,8 @@ export interface WalkCode extends Loadable, Pick<EmittedFunctions, "hasCrashes">
   readonly isCalm: boolean;
   /** False if `layout` does not show all nodes of a state. */
   readonly hasFlatForm: boolean;
+  /** The names of the exports for `EmittedFunctions.atoms`. */
+  readonly atoms: readonly string[];
   /** `Outline.passed`, as the truths of engine/abi/abi.ts. `FALSE` stands for a deadlock. */
   readonly passed: readonly number[];
   /** See `LoweredModel`. */
@@ -111,9 +113,10 @@ export function walkCode(
   writeEmit(emit.code, model.words, plan, drain);
   const host: HostFunctions = { emit, fault, verdict, evaluate, draws, isWanted, origin: plan.origin };
   const target: EmitTarget = { module, host, base: plan.transitions + ORIGIN_BYTES * STORED_BRANCHES };
-  const { initial, expand, checkState, mayTerminate, hasCrashes, end, heap, hosted, errorLocation }: EmittedFunctions =
-    model.write(target);
-  for (const [name, callee] of Object.entries({ initial, expand, checkState, mayTerminate, ...heap }))
+  const emitted = model.write(target);
+  const { initial, expand, checkState, mayTerminate, hasCrashes, end, heap, hosted, errorLocation } = emitted;
+  const truths = Object.fromEntries(emitted.atoms?.map((truth, at) => [`atom${at}`, truth]) ?? []);
+  for (const [name, callee] of Object.entries({ initial, expand, checkState, mayTerminate, ...heap, ...truths }))
     module.export(name, callee);
   const hasHeap = heap !== undefined;
   const { reachables } = model;
@@ -121,7 +124,8 @@ export function walkCode(
   const passed = model.passed?.errors.flatMap((span) => (errorLocation ? FAULT + errorLocation(span) : [])) ?? [];
   if (model.passed?.claims.includes("deadlock")) passed.push(FALSE);
   const code = module.encode();
-  return { plan, layout, code, end, hasHeap, hosted, hasCrashes, isCalm, hasFlatForm, reachables, passed };
+  const atoms = Object.keys(truths);
+  return { plan, layout, code, atoms, end, hasHeap, hosted, hasCrashes, isCalm, hasFlatForm, reachables, passed };
 }
 
 function countIteration(code: Code, { iterations, maxIterations }: WalkPlan): void {

@@ -15,7 +15,7 @@ import type { Callee } from "../../wasm/function-builder.js";
 import type { LoweredCode } from "./code.js";
 import { writeExpand, writeExpandInstance } from "./expand.js";
 import { allProbes, withStateProbes, withStepProbes } from "./probes.js";
-import { statePredicatesOf } from "./temporal/graph.js";
+import { statePredicatesOf, writeForHangs } from "./temporal/graph.js";
 
 export interface CompileLoweredOptions {
   readonly isProfiled: boolean;
@@ -67,9 +67,12 @@ function writeSearch(lowered: LoweredCode, target: EmitTarget, options: CompileL
       : checkStep;
   const ofStates = [...model.claims.filter(({ kind }) => kind === "invariant"), ...model.constraints];
   const predicates = ofStates.map(({ predicate }) => present(predicate));
+  const ofHangs = target.atoms && writeForHangs(lowered, target.atoms, context);
+  const hooks = { beforeEmit: ofHangs?.beforeEmit ?? beforeEmit, arms: arms.address, hasOrigins: ofHangs !== undefined };
   return {
+    atoms: ofHangs?.truths,
     initial: lowered.writeInitial(context, representative),
-    expand: (lowered.isDrawn ? writeExpandInstance : writeExpand)(lowered, context, { beforeEmit, arms: arms.address }),
+    expand: (lowered.isDrawn ? writeExpandInstance : writeExpand)(lowered, context, hooks),
     arms,
     checkState: withStateProbes(writeCheckState(claims, evaluation), stateProbes, evaluation, arms.address),
     checkedBits: lowered.hasFootprints

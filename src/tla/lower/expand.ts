@@ -12,6 +12,8 @@ import type { LoweredCode, TypedSpec } from "./code.js";
 export interface ExpandHooks {
   /** See `Branch.arms`. */
   readonly arms?: number;
+  /** True to write the actor and the alternative of each branch to `HostFunctions.origin`. */
+  readonly hasOrigins?: boolean;
   /** Returns the function that receives the frame of each successor. The expanded state is in the first frame. */
   readonly beforeEmit?: (transition: number, instance: number) => Callee | undefined;
 }
@@ -46,12 +48,8 @@ export function writeExpandInstance(lowered: LoweredCode, context: ModuleContext
   const { code } = defined;
   const [state, wanted] = code.parameters;
   const { instances } = lowered.machine;
-  const origin = present(context.host.origin);
-  const callees = instances.map((_, at) => writeInstances([at], lowered, context, hooks));
+  const callees = instances.map((_, at) => writeInstances([at], lowered, context, { ...hooks, hasOrigins: true }));
   const run = (at: number): void => {
-    const { actor, alternative } = present(instances[at]).origin;
-    code.i32(origin).i32(actor).memory("i32.store", originCells.actor);
-    code.i32(origin).i32(alternative).memory("i32.store", originCells.alternative);
     code.call(present(callees[at])).op("drop");
   };
   const select = (from: number, to: number): void => {
@@ -94,13 +92,15 @@ function writeInstances(
   instances: readonly number[],
   { machine, writeInstance }: LoweredCode,
   context: ModuleContext,
-  { beforeEmit, arms }: ExpandHooks,
+  { beforeEmit, arms, hasOrigins }: ExpandHooks,
 ): Callee {
   const defined = context.function([], ["i32"]);
   const f = new FunctionContext(context, defined.code, undefined);
   f.frame = f.frames.at(0);
   for (const instance of instances) {
-    const { transition } = present(machine.instances[instance]);
+    const { transition, origin } = present(machine.instances[instance]);
+    for (const cell of hasOrigins ? (["actor", "alternative"] as const) : [])
+      f.code.i32(present(context.host.origin)).i32(origin[cell]).memory("i32.store", originCells[cell]);
     context.profiling?.countTried(f.code, transition);
     writeAlternative(
       f,

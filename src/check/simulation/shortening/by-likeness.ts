@@ -1,5 +1,6 @@
 import { OutOfWork, withinUnits } from "../../../base/meter.js";
 import type { CompiledModel } from "../../../engine/abi/abi.js";
+import type { Atom } from "../../../engine/abi/parts.js";
 import { asUnsupported } from "../../../engine/abi/unsupported.js";
 import type { Draw } from "../../../engine/draws.js";
 import type { Engine } from "../../../engine/engine.js";
@@ -28,13 +29,13 @@ const LISTED_ITERATIONS = 1 << 22;
 /**
  * Returns undefined if the compiled engine does not support the model. `isInterned`: see `LoweringLimits`.
  *
- * @param branches `all` if the interpreter will list them too, as it does for fairness
+ * @param atoms see `EmitTarget.atoms`. With them, the code lists all branches, as the interpreter does for fairness
  */
 export function groundOf(
   model: Outline,
   claims: readonly number[],
   isInterned = false,
-  branches: "drawn" | "all" = "drawn",
+  atoms?: readonly Atom[],
 ): Ground | undefined {
   const language = languageOf(model);
   const limits = { isInterned, maxNodes: Infinity, isOver: () => false };
@@ -44,7 +45,9 @@ export function groundOf(
     code =
       (isInterned ? withinUnits(STEP_LIMITS.units, lower) : undefined) ??
       language.compile(model, claims, { effects: "thrown" });
-    if (branches === "all") return walkCode(code, false, true, LISTED_ITERATIONS);
+    const { write } = code;
+    if (atoms)
+      return walkCode({ ...code, write: (target) => write({ ...target, atoms }) }, false, true, LISTED_ITERATIONS);
     // Interned code lists each branch of a wide choice.
     return walkCode({ ...code, passed: model.passed }, !isInterned, true, STEP_LIMITS.iterations);
   });

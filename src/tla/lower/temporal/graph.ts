@@ -7,6 +7,8 @@ import {
   FAULT,
 } from "../../../engine/abi/abi.js";
 import type { Atom } from "../../../engine/abi/parts.js";
+import { originCells } from "../../../engine/branch-origin.js";
+import { mix } from "../../../engine/draws.js";
 import { FunctionContext } from "../../../typed/compiler/context/function-context.js";
 import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
 import { writeTruth } from "../../../typed/compiler/invariants.js";
@@ -57,11 +59,42 @@ function writeGraph(
     return cached(byMask, mask.join(), () => writeMasked(label, mask, list, context));
   };
   const expand = list.writeExpand(writeExpand(lowered, context, { beforeEmit }), target.host.emit);
+  const truths = writeTruths(atoms, ofStates, context);
+  return { expand, actor: list.actor, actors: 0, truths, end: context.end, heap: context.heap.functions };
+}
+
+function writeTruths(atoms: LoweredAtoms, ofStates: readonly TlaAtom[], context: ModuleContext): Callee[] {
   const evaluation = { context, frame: context.allocate(context.frames.bytes), counting: undefined };
-  const truths = ofStates.map(({ index }) =>
+  return ofStates.map(({ index }) =>
     writeStateTruth({ expr: present(atoms.ofStates[index]), names: [], is: undefined, has: undefined }, evaluation),
   );
-  return { expand, actor: list.actor, actors: 0, truths, end: context.end, heap: context.heap.functions };
+}
+
+/** See `EmitTarget.atoms`. The hash is of the atoms that are true of a step. It is odd, and so never 0. */
+export function writeForHangs(lowered: LoweredCode, ofStates: readonly Atom[], context: ModuleContext) {
+  const atoms = new LoweredAtoms(lowered);
+  const next = context.allocate(context.frames.bytes);
+  const evaluation = { context, frame: context.frames.at(0), next, counting: undefined };
+  const tests = atoms.tests.map((test) => writeTruth(test, evaluation));
+  const writeHash = (own: readonly number[]): Callee => {
+    const defined = context.function(["i32"], []);
+    const { code } = defined;
+    new FunctionContext(context, code, undefined).copyState(code.parameters[0], next);
+    code.i32(present(context.host.origin)).i32(1);
+    for (const at of own) {
+      code.i32(mix(at, 1) << 1);
+      for (const test of present(atoms.ofSteps[at]).tests) code.call(present(tests[test])).op("i32.mul");
+      code.op("i32.xor");
+    }
+    code.memory("i32.store", originCells.transfer);
+    return defined;
+  };
+  const hashes = new Map<string, Callee>();
+  const beforeEmit = (_: number, instance: number): Callee => {
+    const own = atoms.ofSteps.flatMap(({ instances }, at) => (instances?.includes(instance) === false ? [] : at));
+    return cached(hashes, own.join(), () => writeHash(own));
+  };
+  return { beforeEmit, truths: writeTruths(atoms, ofStates as readonly TlaAtom[], context) };
 }
 
 /** Returns for each instance the bits of the atoms that its branches can make true. */
