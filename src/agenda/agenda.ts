@@ -206,7 +206,7 @@ export class Agenda {
   }
 
   /** Returns the work of a task for each unit of the first search. */
-  #shareOf({ role, share }: Entry): number {
+  #shareOf({ role, share, task }: Entry): number {
     const { isEndless, isDeciding, hasFailure, isShortened } = this.facts;
     if (share !== undefined) return hasFailure ? 0 : share;
     if (role === "watching") return Infinity;
@@ -214,10 +214,11 @@ export class Agenda {
     if (role === "proving" && (isDeciding || !isEndless || this.#total < SHORT)) return SHARES.proving;
     const finders = this.#entries.filter((each) => each.role === "finding" && !each.turns.isOver);
     const due = finders.filter((each) => each.isDue?.() !== false);
-    return this.#shareOfFinders / Math.max(1, due.length);
+    const weights = due.reduce((sum, each) => sum + (each.task.weight ?? 1), 0);
+    return (this.#shareOfFinders * (task.weight ?? 1)) / Math.max(task.weight ?? 1, weights);
   }
 
-  /** The rule: the work of all searches for bugs together. They divide it equally. */
+  /** The rule: the work of all searches for bugs together. They divide it by their weights. */
   get #shareOfFinders(): number {
     const { isEndless, seemsEndless, longAt } = this.facts;
     if (this.#total < SHORT) return 0;

@@ -64,7 +64,7 @@ export class FirstSearch implements Task {
    * The clock chooses the code for TLA+, and with it when another search shows a find. The first search goes on after
    * that, so its trace stays the same. But the work before a cut at `maxStates` can decide a status.
    */
-  #weightOf({ engine, code }: PausedSearch): number {
+  #weightOf({ engine, code, hasGraph }: PausedSearch): number {
     const { model, options, work, facts } = this.#agenda;
     if (engine.name === "reference") return WEIGHTS.interpreted;
     if (languageOf(model).name === "steps") return WEIGHTS.compiled;
@@ -72,7 +72,8 @@ export class FirstSearch implements Task {
     if (code === undefined) return WEIGHTS.evaluated;
     // The searches for the bugs of an endless spec must not wait for many cheap steps.
     const mayBeEndless = work.first < SHORT || facts.seemsEndless;
-    return code === "interned" || mayBeEndless ? WEIGHTS.interned : WEIGHTS.unrolled;
+    // A step of the graph is costly on any code.
+    return code === "interned" || hasGraph || mayBeEndless ? WEIGHTS.interned : WEIGHTS.unrolled;
   }
 
   /** Another task has a result, or has thrown an error. */

@@ -1,4 +1,6 @@
 import { HangSearch, hangClaims } from "../check/hangs/hang-search.js";
+import { selectClaims } from "../check/select-claims.js";
+import { simulatedClaims } from "../check/simulation/simulate.js";
 import { mix } from "../engine/draws.js";
 import { pacer } from "../engine/time-slices.js";
 import { languageOf } from "../languages.js";
@@ -16,20 +18,31 @@ export const HANGS = "the search for hangs";
 /** The interpreter of TLA+ frees no value, so the search starts afresh after this much work, which takes a minute. */
 const RENEWAL = 200_000_000;
 
+/** In a check of TLA+, where only two other searches for bugs take turns, and neither refutes a property. */
+const WEIGHT = { beside: 3 / 2, alone: 16 };
+
+/** It is `alone` if the other searches for bugs have no claim or deadlock to find, but only errors. */
+export function companyOfHangs({ model, options }: Agenda): "alone" | "beside" {
+  const claims = simulatedClaims(model, selectClaims(model, options.claims));
+  return model.isDeadlockAllowed && claims.length === 0 ? "alone" : "beside";
+}
+
 export function seekHangs(agenda: Agenda): Task | undefined {
   const { model, options, clock } = agenda;
   const hasProperties = model.claims.some(({ kind }) => kind === "property");
   if (!hasProperties || !options.maySeekBugs || options.induct || Number.isFinite(options.maxStates)) return undefined;
+  const isEvaluated = languageOf(model).evaluating !== undefined;
   const run = async (turn: Turn): Promise<undefined> => {
     const { facts, signal } = turn;
     const isWanted = (): boolean => !signal.aborted && (options.continue === true || !facts.hasFailure);
-    const hasRoom = (): boolean => options.hunt || facts.isEndless || facts.seemsEndless || agenda.hasSpareMemory;
-    const isEvaluated = languageOf(model).evaluating !== undefined;
+    const isUrgent = (): boolean => options.hunt || facts.isEndless || facts.seemsEndless;
+    const hasRoom = (): boolean => isUrgent() || agenda.hasSpareMemory;
     const pace = pacer();
     let claims = hangClaims(model, options.claims);
+    if (isEvaluated && claims.length > 0) await turn.until(() => isUrgent() || agenda.isLasting);
     for (let round = 0; claims.length > 0 && isWanted(); round++) {
-      // It pays for its code in advance, so that a check which ends soon loses no time.
-      await turn.spend(isEvaluated ? COSTS.interning : COSTS.compiling);
+      // It pays for its code in advance, so that a check which ends soon loses no time. A lasting one has saved that.
+      if (round > 0 || !agenda.isLasting) await turn.spend(isEvaluated ? COSTS.interning : COSTS.compiling);
       if (!(await turn.until(() => !facts.isDeciding)) || !isWanted()) return;
       // A resumed check has other seeds.
       const seed = mix(options.seed ?? 0, round + (options.from?.head.search.counts.states ?? 0));
@@ -51,5 +64,5 @@ export function seekHangs(agenda: Agenda): Task | undefined {
       ({ claims } = search);
     }
   };
-  return { run };
+  return { run, weight: isEvaluated ? WEIGHT[companyOfHangs(agenda)] : 1 };
 }

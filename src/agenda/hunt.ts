@@ -19,7 +19,7 @@ import { languageOf } from "../languages.js";
 import { Agenda } from "./agenda.js";
 import { searchByEvents } from "./events/task.js";
 import { passedIn, withoutPassed } from "./finds.js";
-import { seekHangs } from "./hang-task.js";
+import { companyOfHangs, seekHangs } from "./hang-task.js";
 import { HuntAccount } from "./hunt-account.js";
 import { climbLadder } from "./ladder/task.js";
 import { RarityTask } from "./rarity/task.js";
@@ -114,13 +114,12 @@ function listTasks(agenda: Agenda): readonly Row[] {
   const rarity: Task = {
     run: async (turn) => (await new RarityTask(agenda).run(turn)) ?? searchIfSmall(agenda, turn),
   };
-  const { model, options } = agenda;
-  const share = WORK_OF_OTHERS[languageOf(model).name];
-  const isAlone = model.isDeadlockAllowed && simulatedClaims(model, selectClaims(model, options.claims)).length === 0;
+  const share = WORK_OF_OTHERS[languageOf(agenda.model).name];
+  const ofHangs = WORK_OF_HANGS[companyOfHangs(agenda)];
   return [
     { name: HUNTING, role: "finding", task: rarity, share: TURN },
     ...[runs, runs.calmRuns, ...bounded].map((task): Row => ({ name: HUNTING, role: "finding", task, share })),
-    { name: HUNTING, role: "finding", task: seekHangs(agenda), share: WORK_OF_HANGS[isAlone ? "alone" : "beside"] },
+    { name: HUNTING, role: "finding", task: seekHangs(agenda), share: ofHangs },
   ];
 }
 

@@ -5,6 +5,8 @@ import type { Find } from "./finds.js";
 
 /** A search of a check. It needs a row in the table of check.ts. */
 export interface Task {
+  /** Its part of the work of all searches for bugs, relative to the others. Default: 1. */
+  readonly weight?: number;
   /** Begins in its first turn. A result ends all tasks, and becomes that of the check. */
   run(turn: Turn): Promise<CheckResult | undefined>;
   /** Drops what it has kept beyond its end, except what a report needs. */

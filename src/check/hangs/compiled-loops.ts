@@ -20,6 +20,9 @@ const TURN = 200_000;
 /** The runs end after this many have needed too much work or memory. Each counts as a turn. */
 const MAX_FAILURES = 8;
 
+/** Interned code that fails more often gives way to the evaluator at once. */
+const RUNS_PER_FAILURE = 16;
+
 export interface RunLimits {
   readonly seed: number;
   readonly maxRuns?: number | undefined;
@@ -70,7 +73,8 @@ export class CompiledLoops<S> implements LoopSource<S> {
       );
       if (typeof found === "string") {
         runs.restart();
-        if (found === "over" || this.#code === "interned" || ++this.#failures >= MAX_FAILURES) this.#giveUpCode();
+        const isUnfit = this.#code === "interned" && this.count < RUNS_PER_FAILURE * (this.#failures + 1);
+        if (found === "over" || isUnfit || ++this.#failures >= MAX_FAILURES) this.#giveUpCode();
         return TURN;
       }
       this.count += runs.runs - before;
@@ -96,7 +100,7 @@ export class CompiledLoops<S> implements LoopSource<S> {
   }
 
   #giveUpCode(): void {
-    [this.#runs, this.#paid] = [undefined, 0];
+    [this.#runs, this.#paid, this.#failures] = [undefined, 0, 0];
     this.#code = this.#code === "interned" ? "evaluated" : undefined;
   }
 }

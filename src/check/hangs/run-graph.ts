@@ -139,7 +139,8 @@ export class RunGraph<S> {
   /** Corrects the guesses by the steps of a state. Those of interned code hardly ever err, so one step suffices. */
   learn(node: RunState<S>): void {
     const steps = this.stepsOf(node);
-    for (const [at, step] of steps.entries()) if (!step.transfer || at === node.key % steps.length) this.#learn(node, step);
+    for (const [at, step] of steps.entries())
+      if (!step.transfer || at === node.key % steps.length) this.#learn(node, step);
   }
 
   /** Asks the interpreter for the groups of a step. */

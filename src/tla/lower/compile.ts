@@ -68,7 +68,11 @@ function writeSearch(lowered: LoweredCode, target: EmitTarget, options: CompileL
   const ofStates = [...model.claims.filter(({ kind }) => kind === "invariant"), ...model.constraints];
   const predicates = ofStates.map(({ predicate }) => present(predicate));
   const ofHangs = target.atoms && writeForHangs(lowered, target.atoms, context);
-  const hooks = { beforeEmit: ofHangs?.beforeEmit ?? beforeEmit, arms: arms.address, hasOrigins: ofHangs !== undefined };
+  const hooks = {
+    beforeEmit: ofHangs?.beforeEmit ?? beforeEmit,
+    arms: arms.address,
+    hasOrigins: ofHangs !== undefined,
+  };
   return {
     atoms: ofHangs?.truths,
     initial: lowered.writeInitial(context, representative),
