@@ -1,8 +1,9 @@
 import { cached } from "../base/cached.js";
+import { present } from "../base/present.js";
 import type { Datum } from "../engine/datum.js";
 import type { Engine } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
-import type { CheckResult } from "../engine/result.js";
+import type { CheckResult, Trace } from "../engine/result.js";
 import { ActionCounts, type HuntedAction, type Obstacle } from "../engine/search-counters.js";
 import { type Transition, writtenTransitions } from "../engine/transition-system.js";
 import { languageOf } from "../languages.js";
@@ -74,9 +75,14 @@ export class HuntAccount implements RoundListener {
   addTo(result: CheckResult, { isExplained = false } = {}): CheckResult {
     const steps = new Map<string, number>();
     const names: string[] = [];
+    const traced = namesInTraces(result);
+    let total = this.#steps;
     for (const { name, copies } of writtenTransitions(this.#transitions))
       for (const copy of copies) {
-        steps.set(name, (steps.get(name) ?? 0) + this.#counts.of(copy).steps);
+        // The other searches count nothing, and a step that ends in an error has no successor.
+        const count = this.#counts.of(copy).steps || Number(traced.has(present(this.#transitions[copy]).name));
+        total += count - this.#counts.of(copy).steps;
+        steps.set(name, (steps.get(name) ?? 0) + count);
         names[copy] = name;
       }
     const untaken = names.map((name) => (steps.get(name) === 0 ? name : undefined));
@@ -85,7 +91,8 @@ export class HuntAccount implements RoundListener {
       const stoppedBy = obstacles?.get(name);
       return { name, steps, ...(stoppedBy && { stoppedBy }) };
     });
-    const counts = { ...result.counts, steps: this.#steps, depth: this.#depth };
+    const depth = Math.max(this.#depth, ...tracesIn(result).map(({ states }) => states.length));
+    const counts = { ...result.counts, steps: total, depth };
     return { ...result, counts, hunt: { lastNewSituation: this.#lastNewSituation, actions } };
   }
 
@@ -120,7 +127,20 @@ export class HuntAccount implements RoundListener {
   }
 }
 
-/** Adds the counts of another worker to a result. Each worker knows only its own situations. */
+function tracesIn({ claims, faults }: CheckResult): readonly Trace[] {
+  return [...claims, ...faults].flatMap(({ trace }) => trace ?? []);
+}
+
+/** Returns the names of the transitions that the failures show. */
+function namesInTraces(result: CheckResult): ReadonlySet<string> {
+  const complete = tracesIn(result).flatMap(({ states, loop }) => [...states.map(({ step }) => step), loop?.back]);
+  const steps = [...complete, ...result.faults.map(({ step }) => step)].filter((step) => step !== undefined);
+  return new Set(
+    steps.map(({ kind, name, from }) => ({ action: name, label: `${name}.${from}`, lose: `lose ${name}` })[kind]),
+  );
+}
+
+/** Adds the counts of another worker or turn to a result. Each knows only its own situations. */
 export function withCountsOf(result: CheckResult, other: CheckResult): CheckResult {
   const steps = result.counts.steps + other.counts.steps;
   const counts = { ...result.counts, steps, depth: Math.max(result.counts.depth, other.counts.depth) };

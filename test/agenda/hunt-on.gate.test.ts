@@ -1,12 +1,13 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import { passedIn } from "../../src/agenda/finds.js";
-import { withCountsOf } from "../../src/agenda/hunt-account.js";
+import { HuntAccount, withCountsOf } from "../../src/agenda/hunt-account.js";
 import { prepareWalkers } from "../../src/agenda/runs/walks.js";
 import { present } from "../../src/base/present.js";
 import type { InternalOptions } from "../../src/check/options.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { CheckResult } from "../../src/engine/result.js";
+import { languageOf } from "../../src/languages.js";
 import { formatHuntedActions } from "../../src/report/advice/hunt.js";
 import { plain } from "../../src/report/style.js";
 import { InterpretedWalker } from "../../src/search/walk/interpreted-walker.js";
@@ -53,6 +54,8 @@ describe.each(Object.entries(FAULTY))("with `continue`, in %s", (_, faulty) => {
     const onGoingOn = (news: CheckResult) => shown.push(...failuresOf(news));
     const result = await check(faulty(isStuck), { hunt: true, continue: true, onGoingOn });
     expect([failuresOf(result), shown.sort()]).toEqual([expected, expected]);
+    const taken = result.hunt?.actions.flatMap(({ name, steps }) => (steps > 0 ? name : []));
+    expect(taken).toEqual(expect.arrayContaining(["Pop", "Split"]));
     const failed = [...result.faults, ...result.claims.filter(({ status }) => status === "fails")];
     expect(new Set(failed.map(({ finder }) => finder))).toEqual(new Set(["the search by rarity"]));
   });
@@ -86,6 +89,17 @@ test("a hunt goes on after a hang, and seeks one after an error", async () => {
     property Rests: eventually always on  property Rises: eventually n > 3`);
   const result = await huntUntil(model, (known) => failuresOf(known).length === 3, { continue: true });
   expect(failuresOf(result)).toEqual(["Rests", "Rises", "error in Wrong"]);
+});
+
+test("no step of a trace was never taken, whichever search has found it", async () => {
+  const model = stepsModelOf(`spec S  var n: 0..3 = 0  channel road of 0..1 max 1, lossy
+    action Send { when n == 0  send 1 to road  n := 1 }
+    process P { wait: when n == 1 and road == []  n := 2  last: n := n + 5 }`);
+  const found = await check(model, { continue: true });
+  const { transitions } = languageOf(model).engine(model, []).system;
+  const { hunt, counts } = new HuntAccount(transitions).addTo(found);
+  expect(hunt?.actions.map(({ steps }) => steps)).toEqual([1, 1, 1, 1]);
+  expect(counts).toMatchObject({ steps: 4, depth: 4 });
 });
 
 describe("a hunt says what it did", () => {

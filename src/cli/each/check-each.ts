@@ -1,3 +1,5 @@
+import { passedIn, withNewFailures, withoutPassed } from "../../agenda/finds.js";
+import { withCountsOf } from "../../agenda/hunt-account.js";
 import { formatCommand } from "../../base/advised-command.js";
 import { formatBounds } from "../../base/bounds.js";
 import { isError } from "../../base/diagnostic.js";
@@ -9,9 +11,10 @@ import {
   combinationError,
   listAssignments,
 } from "../../engine/language/combinations.js";
+import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import { describeExclusion, inputsOf } from "../../node/compile-file.js";
-import { FileCheck } from "../../node/file-check.js";
+import { FileCheck, type Host } from "../../node/file-check.js";
 import { refuseOutput, SAVED_RUN } from "../../node/outputs.js";
 import { toDiagnosticJson } from "../../report/diagnostics.js";
 import type { CombinationJson, EachDocument } from "../../report/formats/each-json.js";
@@ -35,7 +38,7 @@ import {
 import { onPrint, printDiagnostics } from "../compile-file.js";
 import { type ExitStatus, status } from "../exit-status.js";
 import { acceptColumns } from "../figures.js";
-import { ProgressLine } from "../progress.js";
+import { formatEarlyFailures, ProgressLine } from "../progress.js";
 import { Interrupt } from "../supervisor/interrupt.js";
 import { supervisor } from "../supervisor/supervision.js";
 import { styleFor, writeError, writeOut } from "../terminal.js";
@@ -121,7 +124,7 @@ class Checks {
     private readonly signal: AbortSignal,
   ) {}
 
-  async take({ values, turns, beginSearch }: Turn): Promise<CheckOutcome> {
+  async take({ values, turns, outcome: before, beginSearch }: Turn<CheckOutcome>): Promise<CheckOutcome> {
     const { command, signal } = this;
     // A hunt starts anew in each turn, so the same seed would repeat its work.
     const first = seedOf(command);
@@ -142,12 +145,23 @@ class Checks {
     await check.reclaim();
     const line = new ProgressLine(!isProgressShown(command), `${nameOf(values)}: `);
     const session = { seconds: beginSearch(), signal, supervisor, onProgress: line.show.bind(line) };
-    const { result, compilation } = await check.search(compiled, session).finally(() => line.clear());
+    const { result: latest, compilation } = await check.search(compiled, session).finally(() => line.clear());
+    const searched = present(compilation.model);
+    const goesOn = command.hunt === true && command.continue === true;
+    const isCut = latest.cut?.kind === "time";
+    if (goesOn && isCut) this.#printNew(values, latest, searched);
+
+    // A hunt keeps what its earlier turns have found, and the command of the last one that found more.
+    const earlier = command.hunt ? before?.result : undefined;
+    if (before && earlier?.status === "fails" && !withoutPassed(latest, passedIn(earlier)))
+      return { ...before, isOutOfTime: isCut };
+    const summed = earlier && { ...withCountsOf(latest, earlier), seconds: latest.seconds + earlier.seconds };
+    const result = summed ? withNewFailures(summed, earlier, searched) : latest;
     const warnings = withoutAccepted(diagnostics, command.pluscal);
     const verdict = command.strict ? strictStatusOfCheck(result, warnings) : result.status;
     const { result: shown } = await runOf({ result, compilation });
     const json = command.format === "json" ? formatJson(shown, compilation.source, undefined, warnings) : undefined;
-    const [isOutOfTime, isRenewed] = [result.cut?.kind === "time", compilation !== compiled];
+    const [isOutOfTime, isRenewed] = [isCut && (goesOn || verdict === "incomplete"), compilation !== compiled];
     const document = json && JSON.parse(json);
     const found = { result: shown, warnings: warnings.map(({ code, message }) => ({ code, message })) };
     return { status: verdict, ...found, isOutOfTime, isRenewed, check: document, command: again };
@@ -165,7 +179,21 @@ class Checks {
     const { command } = this;
     const own = { constants: { ...command.constants, ...values }, each: undefined, seed, onPrint };
     const onNotice = (text: string): void => void (this.#isNew(text) && host.onNotice(text));
-    return FileCheck.open(this.file, { ...command, ...own }, { ...host, onNotice });
+    const optionsFor: Host["optionsFor"] = (settings) => ({
+      ...host.optionsFor?.(settings),
+      onGoingOn: (found, model) => this.#printNew(values, found, model),
+    });
+    return FileCheck.open(this.file, { ...command, ...own }, { ...host, onNotice, optionsFor });
+  }
+
+  /** Prints each failure early for the first combination that has it. */
+  #printNew(values: Combination, found: CheckResult, model: Outline): void {
+    const claims = found.claims.filter(({ status, name }) => status === "fails" && this.#isNew(name));
+    const faults = found.faults.filter(({ fault }) =>
+      this.#isNew(JSON.stringify(model.source.position(fault.span.start))),
+    );
+    if (claims.length + faults.length > 0)
+      writeError(`With ${nameOf(values)}: ${formatEarlyFailures({ ...found, claims, faults }, model)}\n`);
   }
 
   /** Most warnings and notices are the same for all combinations. */

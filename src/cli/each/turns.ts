@@ -16,7 +16,7 @@ import { continueAfterReport, send, termination } from "../supervisor/supervisor
 /** Plain data. */
 export interface Outcome {
   readonly status: Status | "skipped" | "error";
-  /** True if a longer turn could decide more. */
+  /** True if a further turn could decide or find more. */
   readonly isOutOfTime?: boolean;
 }
 
@@ -43,7 +43,7 @@ export interface Policy {
   readonly signal: AbortSignal;
 }
 
-export interface Turn extends Pick<Row<Outcome>, "values" | "turns"> {
+export interface Turn<O extends Outcome> extends Pick<Row<O>, "values" | "turns" | "outcome"> {
   /** Call it between compiling and searching. Returns the time limit of the search. */
   beginSearch(): number | undefined;
 }
@@ -56,14 +56,14 @@ function hasFailed({ outcome }: Row<Outcome>): boolean {
 }
 
 function isOpen({ outcome }: Row<Outcome>): boolean {
-  return outcome === undefined || (outcome.status === "incomplete" && outcome.isOutOfTime === true);
+  return outcome === undefined || outcome.isOutOfTime === true;
 }
 
 /** Takes turns until none is left. `onFinal` gets each row once, in their order, as soon as it cannot change. */
 export async function takeTurns<O extends Outcome>(
   combinations: readonly Combination[],
   policy: Policy,
-  take: (turn: Turn) => Promise<O>,
+  take: (turn: Turn<O>) => Promise<O>,
   onFinal: (row: Row<O>) => void,
 ): Promise<readonly Row<O>[]> {
   const kept = termination()?.rows as ReadonlyMap<number, Row<O>> | undefined;

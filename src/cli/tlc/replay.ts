@@ -19,7 +19,7 @@ export async function printReplay(result: CheckResult, model: Outline): Promise<
   if (violation === undefined) return false;
   const redirected = findRedirection();
   const file = redirected ?? `${model.name}Replay.tla`;
-  const { text, modules } = (await loadTla()).formatReplay(model, violation, basename(file, ".tla"));
+  const { text, modules, risky } = (await loadTla()).formatReplay(model, violation, basename(file, ".tla"));
   writeOut(process.stdout.isTTY ? text.replace(/.+/g, sanitize) : text);
   const isHere = resolve(dirname(file)) === process.cwd();
   const folders = [...new Set(modules.map((path) => dirname(path)))].filter((folder) => !isHere || folder !== ".");
@@ -34,6 +34,7 @@ export async function printReplay(result: CheckResult, model: Outline): Promise<
   const saving = redirected === undefined ? `save the output as ${file}, and ` : "";
   writeError(`To replay ${sanitize(violation.title)} in TLC, ${saving}run:\n`);
   for (const words of calls) writeError(`  ${sanitize(words.map((word) => quoteForShell(word)).join(" "))}\n`);
+  for (const name of risky) writeError(`TLC stops earlier if it meets an error in ${sanitize(name)} on the way.\n`);
   return true;
 }
 
@@ -45,14 +46,15 @@ function violationOf(result: CheckResult): (Violation & { readonly title: string
   const trace = (claim ?? fault)?.trace;
   if (trace === undefined) return undefined;
   const taken = [...trace.states.map(({ step }) => step), trace.loop?.back, fault?.step].flatMap((s) => s?.name ?? []);
-  const faulty = new Set(taken.length === 0 ? [] : faults.flatMap(({ step }) => step?.name ?? []));
+  const others = taken.length === 0 ? [] : faults.filter((each) => each !== fault);
   const isDeadlock = claim?.kind === "deadlock";
   return {
     title: isDeadlock ? "the deadlock" : claim ? `the violation of ${claim.name}` : "the error",
     trace,
     claim: isDeadlock ? undefined : (claim ?? fault?.subject)?.name,
     isDeadlock,
-    faultyActions: [...faulty].filter((name) => !taken.includes(name)),
+    takenActions: [...new Set(taken)],
+    faultyActions: [...new Set(others.flatMap(({ step }) => step?.name ?? []))],
   };
 }
 

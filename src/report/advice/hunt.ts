@@ -1,6 +1,6 @@
 import { isRequested } from "../../engine/cut.js";
 import type { CheckResult } from "../../engine/result.js";
-import type { Obstacle } from "../../engine/search-counters.js";
+import type { HuntedAction, Obstacle } from "../../engine/search-counters.js";
 import { formatOneLine } from "../explain-violation.js";
 import { formatCutReason, formatDuration, groupDigits, pluralize } from "../phrases.js";
 import { formatTable, sanitize } from "../printable-text.js";
@@ -35,16 +35,20 @@ export function formatHuntLines({ seconds, seed, counts: { steps, depth }, hunt 
 export function formatHuntedActions({ hunt, status, cut }: CheckResult, style: Style, isFull = false): string[] {
   const { actions = [] } = hunt ?? {};
   if (status === "fails" && !cut && !isFull && !actions.some(({ stoppedBy }) => stoppedBy)) return [];
-  const untaken = actions.filter(({ steps }) => steps === 0);
   return [
     ...formatTable(actions.map(({ name, steps }) => [sanitize(name), groupDigits(steps)])),
-    ...untaken.flatMap(({ name, stoppedBy: [first, ...others] = [] }) => [
-      `  ${style.caution(`${sanitize(name)} was never taken.`)} A deeper run may take it.`,
-      ...(first ? [`    Most often, it stopped at ${formatObstacle(first)}`] : []),
-      // The rarest conditions are those that a step meets after the others.
-      ...others.slice(isFull ? 0 : -RAREST).map((other) => `    It also stopped at ${formatObstacle(other)}`),
-    ]),
+    ...formatUntakenActions(actions, style, isFull).map((line) => `  ${line}`),
   ];
+}
+
+export function formatUntakenActions(actions: readonly HuntedAction[], style: Style, isFull = false): string[] {
+  const untaken = actions.filter(({ steps }) => steps === 0);
+  return untaken.flatMap(({ name, stoppedBy: [first, ...others] = [] }) => [
+    `${style.caution(`${sanitize(name)} was never taken.`)} A deeper run may take it.`,
+    ...(first ? [`  Most often, it stopped at ${formatObstacle(first)}`] : []),
+    // The rarest conditions are those that a step meets after the others.
+    ...others.slice(isFull ? 0 : -RAREST).map((other) => `  It also stopped at ${formatObstacle(other)}`),
+  ]);
 }
 
 function formatObstacle(obstacle: Obstacle): string {

@@ -29,7 +29,7 @@ export interface CombinationJson {
   readonly assumption?: string | undefined;
   /** The errors that the spec has with these values. */
   readonly diagnostics?: readonly DiagnosticJson[] | undefined;
-  /** The result of its latest turn. */
+  /** The result of its latest turn. A hunt includes the counts and finds of earlier turns. */
   readonly check?: CheckDocument | undefined;
   /** The command that repeats that turn, without a time limit. */
   readonly command?: string | undefined;

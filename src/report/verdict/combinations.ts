@@ -1,13 +1,16 @@
 import { type Combination, formatCombination } from "../../engine/language/combinations.js";
 import type { CheckResult } from "../../engine/result.js";
+import { formatUntakenActions } from "../advice/hunt.js";
 import { formatClaimName, formatFailure, inOrderOfTraces } from "../claims.js";
 import type { CombinationJson } from "../formats/each-json.js";
 import { formatWhen } from "../loop-fairness.js";
 import { formatDuration, joinWords, pluralize } from "../phrases.js";
 import { groupBy } from "../plain-data.js";
 import { padToWidth, sanitize } from "../printable-text.js";
+import { levelOf } from "../remarks/levels.js";
 import type { Warning } from "../remarks/of-warnings.js";
 import { formatAssumedLines, listAssumptionLines } from "../remarks/placement.js";
+import { remarksOf } from "../remarks/remarks.js";
 import { shownCountsOf } from "../remarks/renumbering.js";
 import { listFaults } from "../runtime-errors.js";
 import { strictStatusOfCheck } from "../strict.js";
@@ -54,7 +57,8 @@ function describeOutcome({ status, assumption, diagnostics, result, warnings = [
   const reason = assumption ?? diagnostics?.[0]?.message;
   if (result === undefined) return reason === undefined ? status : `${status}: ${sanitize(reason)}`;
   if (result.status === "fails") return describeFailures(result);
-  if (result.isHunt) return result.cut ? `no find in ${formatDuration(seconds)}` : "no find, and nothing left to try";
+  const work = `${pluralize(result.counts.steps, "step")}${result.cut ? ` and ${formatDuration(seconds)}` : ""}`;
+  if (result.isHunt) return `no find in ${work}${result.cut ? "" : ", and nothing left to try"}`;
   const within = [...new Set(result.claims.flatMap((claim) => claim.within))].map(sanitize);
   const scope = within.length === 0 ? "" : ` within ${joinWords(within)}`;
   const doubt = strictStatusOfCheck(result, warnings) === "fails" ? ", in doubt" : "";
@@ -77,13 +81,23 @@ function describeFailures(result: CheckResult): string {
 /** Returns the whole verdicts of those that do not fail, each once, with the combinations that have it. */
 export function formatOtherVerdicts(all: readonly CheckedCombination[], style: Style): string[] {
   const verdicts = all.flatMap(({ constants, status, result, warnings }) => {
-    if (result === undefined || status === "fails" || result.isHunt) return [];
-    const lines = [formatHeadline(result, style, { warnings }), ...formatAssumedLines(result)];
-    return [{ name: nameOf(constants), lines: [...lines, ...listAssumptionLines(result)] }];
+    const lines = result === undefined || status === "fails" ? [] : formatVerdict(result, warnings, style);
+    return lines.length === 0 ? [] : [{ name: nameOf(constants), lines }];
   });
   return [...groupBy(verdicts, ({ lines }) => lines.join()).values()].flatMap((group) => {
     const more = group.length > MAX_NAMED ? [`${group.length - MAX_NAMED} more`] : [];
     const names = [...group.slice(0, MAX_NAMED).map(({ name }) => name), ...more];
     return [`For ${names.join("; ")}:`, ...group[0].lines.map((line) => `  ${line}`)];
   });
+}
+
+function formatVerdict(result: CheckResult, warnings: readonly Warning[] | undefined, style: Style): string[] {
+  if (result.isHunt) return formatUntakenActions(result.hunt?.actions ?? [], style);
+  const doubts = remarksOf(result).filter((remark) => levelOf(remark) === "doubt");
+  return [
+    formatHeadline(result, style, { warnings }),
+    ...doubts.map(({ message }) => `${style.caution("!")} ${message}`),
+    ...formatAssumedLines(result),
+    ...listAssumptionLines(result),
+  ];
 }

@@ -6,6 +6,7 @@ import type { Named, Spec } from "../core.js";
 import { attempt } from "../engine/explain/parts.js";
 import type { Machine } from "../engine/machine.js";
 import type { TlaModel } from "../engine/model.js";
+import { reachedFrom } from "../evaluate/index.js";
 import { specOf } from "../modules/index.js";
 import { parseConfig } from "../syntax/config.js";
 import { force, isStorable, toDatum } from "../values/index.js";
@@ -23,7 +24,8 @@ export interface Violation {
   /** The claim that is false, or whose evaluation fails. */
   readonly claim: string | undefined;
   readonly isDeadlock: boolean;
-  /** The actions to turn off, because TLC would stop at their errors. */
+  readonly takenActions: readonly string[];
+  /** The actions with other errors, at which TLC would stop. */
   readonly faultyActions: readonly string[];
 }
 
@@ -31,6 +33,8 @@ interface Replay {
   readonly text: string;
   /** The paths of the modules that TLC has to find. */
   readonly modules: readonly string[];
+  /** The faulty actions that cannot be turned off. */
+  readonly risky: readonly string[];
 }
 
 /** `name` becomes that of the root module. Every other name in the file comes from the model, not from the trace. */
@@ -41,6 +45,7 @@ export function formatReplay(model: Outline, violation: Violation, name: string)
     `[${spec.variables.map((each, slot) => `${each.name} |-> ${textAt(slot)}`).join(",\n   ")}]`;
   const rows = states.map(({ values }) => `  ${formatState((slot) => formatValue(values[slot] ?? null))}`);
   const { listed, unlisted } = defineConstants(machine);
+  const off = violation.faultyActions.filter((action) => mayTurnOff(action, spec, violation));
   const back = loop?.back ? loop.start + 1 : 0;
   // A loop can return to another state with the same `VIEW`, which the trace does not have.
   const view = back === 0 ? undefined : spec.view?.name;
@@ -73,10 +78,24 @@ Replay_Allows(state) ==
 ====
 
 ---- CONFIG ${name} ----
-${[...listConstants(spec, violation), ...listSections(spec, violation)].join("\n")}
+${[...listConstants(spec, off), ...listSections(spec, violation)].join("\n")}
 ====
 `;
-  return { text, modules: [spec.input, ...spec.input.modules].map((file) => file.name) };
+  const risky = violation.faultyActions.filter((action) => !off.includes(action));
+  return { text, modules: [spec.input, ...spec.input.modules].map((file) => file.name), risky };
+}
+
+/** False if the action contains one that the trace takes, as `Next` does, or is a part of one or of the claim. */
+function mayTurnOff(action: string, { names }: Spec, { takenActions, claim }: Violation): boolean {
+  const uses = (user: string, used: string): boolean => {
+    const target = names.get(user);
+    const reached = target ? [...reachedFrom([{ kind: "call", target, args: [], span: target.span }])] : [];
+    // The name of a step has that of its instance in front.
+    const bare = (name: string) => name.split("!").at(-1);
+    return reached.some((expr) => expr.kind === "call" && bare(expr.target.name) === bare(used));
+  };
+  const isNeeded = takenActions.some((taken) => uses(action, taken) || uses(taken, action));
+  return names.has(action) && !isNeeded && !(claim !== undefined && uses(claim, action));
 }
 
 /** Model values and most fields become strings, since their names could be keywords or operators. */
@@ -105,10 +124,9 @@ function defineConstants({ spec, heap, evaluator }: Machine): { listed: string; 
   return definitions;
 }
 
-function listConstants({ input, names }: Spec, { faultyActions }: Violation): string[] {
+function listConstants({ input }: Spec, off: readonly string[]): string[] {
   const { text } = input.config;
   const given = Object.keys(input.constants);
-  const off = faultyActions.filter((name) => names.has(name));
   const kept = (parseConfig(text, 0).config?.constants ?? []).filter(
     ({ module, name }) => module !== undefined || ![...given, ...off].includes(name.text),
   );

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { EachDocument } from "../../../src/report/formats/each-json.js";
 import { everystep, preloading } from "../../support/command.js";
-import { IMPATIENT_SUPERVISOR, together } from "../../support/command-clock.js";
+import { COUNTING_CLOCK, IMPATIENT_SUPERVISOR, PATIENT_SUPERVISOR, together } from "../../support/command-clock.js";
 import { violations } from "../../support/schema.js";
 import { folderWith } from "../specs.js";
 import { files } from "./specs.js";
@@ -74,6 +74,31 @@ N = 4   – not checked
 it("`test --model` takes a model or a configuration, and refuses an unknown name", () => {
   expect(run("test . --model few")).toMatchObject({ status: 0, stdout: expect.stringContaining("\n4 passed") });
   expect(run("test . --model fev")).toMatchObject({ status: 2, stderr: expect.stringContaining("`few`") });
+});
+
+it("a verdict in doubt has its reason, and a hunt names an action that it never took", () => {
+  const cwd = folderWith({
+    "idle.steps": `${files["room.steps"]}action Leave { when size(inside) > 5  inside := {} }\nconst M = 1`,
+  });
+  expect(run("check idle.steps --each N=1..2", { cwd }).stdout).toMatch(
+    /in doubt.*! no claim depends on the constant M/s,
+  );
+  expect(run("check idle.steps --each N=1..2 --hunt", { cwd }).stdout).toMatch(
+    /Leave was never taken.*size\(inside\) > 5/s,
+  );
+});
+
+it("a hunt with --continue goes on in a combination that has failed, and keeps each find once", () => {
+  const spec = `spec Up  const N = 1  var n: 0.. = 0
+    action Up(by in 1..N) { n := n + by }  action Wrong { when n == 1  n := n - 5 }  invariant Small: n < 3`;
+  const [cwd, env] = [folderWith({ "up.steps": spec }), together(COUNTING_CLOCK, PATIENT_SUPERVISOR)];
+  const line = "check up.steps --each N=1..2 --hunt --continue --seed 1 --time 10s --format json";
+  const { stdout, stderr } = run(line, { cwd, env });
+  for (const { seconds, check } of (JSON.parse(stdout) as EachDocument).combinations) {
+    expect(seconds).toBeGreaterThan(2);
+    expect([check?.faults.length, check?.claims.filter(({ status }) => status === "fails").length]).toEqual([1, 1]);
+  }
+  expect(stderr.match(/^With N = .*/gm)).toHaveLength(2);
 });
 
 it("the loop goes on after a check that had to be terminated", () => {

@@ -56,6 +56,13 @@ it("the turns of a hunt double, and after a find each smaller combination has on
   expect(listTurns(needs, { isHunt: true })).toBe("0:1 1:1 2:1 3:1 4:1 1:2 2:2 3:2 1:3 2:3");
 });
 
+it("with `continue`, a hunt gives further turns to a combination that has failed", () => {
+  const rows = [
+    { values: {}, turns: 1, limit: 1, seconds: 1, outcome: { status: "fails", isOutOfTime: true } as const },
+  ];
+  expect(chooseTurn(rows, { isHunt: true, mayContinue: true })).toEqual({ at: 0, limit: 2 });
+});
+
 it("a find in a smaller combination ends these tries", () => {
   expect(listTurns([["fails", 3], ENDLESS, ["fails", 2]], { isHunt: true })).toBe("0:1 1:1 2:1 0:2 1:2 2:2 0:3");
 });

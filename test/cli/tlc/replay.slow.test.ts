@@ -42,6 +42,21 @@ test("turns off an action whose error would hide the violation", () => {
   expect(replay(folder, "check M.tla --continue").replayed.stdout).toContain("Invariant Small is violated");
 });
 
+test.each([
+  ["contains a step of the trace", "Next", String.raw`Next == Inc \/ x' = 0 * (1 \div (7 - x))`],
+  ["is a part of one", "Odd", String.raw`Next == Odd \/ Both`],
+])("keeps a faulty action that %s, and says so", (_, name, next) => {
+  const body = String.raw`VARIABLE x Init == x = 0 Small == x # 3
+Inc == x < 7 /\ x' = x + 1
+Odd == x' = x + 0 * (1 \div (7 - x))
+Both == x < 7 /\ x' = x + 1 /\ ENABLED Odd
+${next}`;
+  const folder = writeModel(body, "INIT Init NEXT Next INVARIANT Small CHECK_DEADLOCK FALSE");
+  const { written, replayed } = replay(folder, "check M.tla --continue");
+  expect(written.stderr).toContain(`TLC stops earlier if it meets an error in ${name}`);
+  expect(replayed.stdout).toContain("Invariant Small is violated");
+});
+
 test("closes a loop that returns only to the same VIEW", () => {
   const body = String.raw`VARIABLES x, age
 Next == x' = 1 - x /\ age' = age + 1
