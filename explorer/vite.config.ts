@@ -36,7 +36,7 @@ export default defineConfig({
   build: {
     outDir: path("../site"),
     emptyOutDir: true,
-    target: "es2023",
+    target: "es2024",
     assetsInlineLimit: 0,
     rolldownOptions: { input: [path("index.html"), path("explorer.html")] },
     modulePreload: { polyfill: false },

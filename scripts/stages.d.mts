@@ -1,13 +1,5 @@
 export type Stage =
-  | "parser"
-  | "modules"
-  | "declarations"
-  | "explorer"
-  | "page"
-  | "command"
-  | "validators"
-  | "manual"
-  | "library";
+  "parser" | "modules" | "declarations" | "explorer" | "page" | "command" | "validators" | "manual" | "library";
 
 export const STAGES: Readonly<Record<Stage, { inputs(): string[]; outputs(): string[] }>>;
 

@@ -29,7 +29,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
           cache: npm
       - name: Install the solver and the queue
         run: sudo apt-get update -q && sudo apt-get install -yq --no-install-recommends z3 redis-server
@@ -44,10 +44,6 @@ jobs:
       fail-fast: false
       matrix:
         os: [windows-latest, macos-latest]
-        node: [20, current]
-        include:
-          - os: ubuntu-24.04
-            node: current
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -56,7 +52,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm test

@@ -23,7 +23,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       - run: npm ci
       - run: npm run site
       - uses: actions/upload-pages-artifact@v5

@@ -97,7 +97,7 @@ export function lookAhead(stepper: Stepper, walk: Walk): readonly StepperStep[] 
   const kindOf = ({ step }: StepperStep): string => formatStep(step);
   const taken = steps.map(kindOf);
   const lastUseOf = (next: StepperStep): number => taken.lastIndexOf(kindOf(next));
-  for (let branches = 0; branches < AHEAD.branches && steps.length < walk.steps.length + AHEAD.steps; ) {
+  for (let branches = 0; branches < AHEAD.branches && steps.length < walk.steps.length + AHEAD.steps;) {
     const enabled = stepper.steps(lastStateOf({ ...walk, steps }));
     const plain = enabled.filter(({ state, step }) => state && step.kind !== "lose" && !step.isCrash);
     if (plain.length === 0) break;

@@ -26,7 +26,7 @@ export function animate(frames, { width, height }) {
 
 /** @param {Buffer} picture */
 function pixelsOf(picture) {
-  for (let at = RIFF_HEADER_BYTES; at < picture.length; ) {
+  for (let at = RIFF_HEADER_BYTES; at < picture.length;) {
     const length = picture.readUInt32LE(at + 4);
     const end = at + CHUNK_HEADER_BYTES + length + (length % 2);
     if (picture.toString("ascii", at, at + 4) === "VP8 ") return picture.subarray(at, end);

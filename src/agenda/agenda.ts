@@ -128,7 +128,7 @@ export class Agenda {
     const work = (await this.#takeFirstTurn()) / this.#workers;
     if (this.ending !== undefined) return;
     for (const entry of this.#entries) entry.credit += this.#shareOf(entry) * work;
-    for (let isBusy = true; isBusy; ) {
+    for (let isBusy = true; isBusy;) {
       isBusy = false;
       for (const entry of this.#entries) {
         if (!this.#mayTakeTurn(entry, work)) continue;

@@ -74,7 +74,7 @@ export async function hunt(spec: Outline, given: InternalOptions): Promise<Check
     given.onKnown?.(account.addTo(result));
     return cutOf(given, clock) === undefined;
   };
-  for (let agenda = new Agenda(model, options, account); await seekFailure(agenda, goesOn); ) {
+  for (let agenda = new Agenda(model, options, account); await seekFailure(agenda, goesOn);) {
     const { status, claims, faults, remarks } = agenda.conclude(result);
     const news = withoutPassed({ ...result, claims, faults }, passedIn(result));
     result = { ...result, status, claims, faults, remarks };

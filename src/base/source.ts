@@ -50,7 +50,7 @@ export class Source {
     readonly origins: readonly Origin[] = [],
   ) {
     const starts = [0];
-    for (const ends = new RegExp(LINE_END, "g"); ends.test(text); ) starts.push(ends.lastIndex);
+    for (const ends = new RegExp(LINE_END, "g"); ends.test(text);) starts.push(ends.lastIndex);
     this.#lineStarts = starts;
   }
 

@@ -22,8 +22,7 @@ export function isAddressSpaceTooSmall(): boolean {
 export function isRestartNeeded(): boolean {
   if (readAddressLimit() === Infinity) return false;
   const { NODE_OPTIONS = "" } = process.env;
-  const hasFlag = process.execArgv.includes(FLAG) || NODE_OPTIONS.includes(FLAG);
-  return !hasFlag && process.allowedNodeEnvironmentFlags.has(FLAG);
+  return !process.execArgv.includes(FLAG) && !NODE_OPTIONS.includes(FLAG);
 }
 
 /**

@@ -19,10 +19,10 @@ const isInPool = process.argv[2] === POOL_PROCESS && process.send !== undefined;
 if (isForEditor || isInPool || isRestarted()) endWithParent();
 const isSupervised = SUPERVISED.includes(process.argv[2] ?? "");
 if (process.versions.bun !== undefined) {
-  process.stderr.write("error: Everystep needs Node 20.19 or newer, and this is Bun: run it with Node\n");
+  process.stderr.write("error: Everystep needs Node 26 or newer, and this is Bun: run it with Node\n");
   process.exitCode = status.wrong;
 } else if (isNodeTooOld()) {
-  process.stderr.write(`error: Everystep needs Node 20.19 or newer, and this is Node ${process.versions.node}\n`);
+  process.stderr.write(`error: Everystep needs Node 26 or newer, and this is Node ${process.versions.node}\n`);
   process.exitCode = status.wrong;
 } else if (isSupervised && isAddressSpaceTooSmall()) {
   process.stderr.write("error: the address space is limited (`ulimit -v`) to less than the 3 GB that a search needs\n");
@@ -39,9 +39,9 @@ if (process.versions.bun !== undefined) {
 // This creates the streams, while the command's thread starts. They report errors in a later tick.
 watchStreams();
 
+/** The extension runs the command on the Node inside VS Code, which can be as old as 22. */
 function isNodeTooOld(): boolean {
-  const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
-  return major < 20 || (major === 20 && minor < 19);
+  return Number.parseInt(process.versions.node, 10) < 22;
 }
 
 /**

@@ -54,7 +54,7 @@ export class LongPaths {
   /** Takes at most this many steps. A refused call counts as one. */
   *plan(steps: number): Plan {
     const cyclic = [...this.#components.keys()];
-    for (let left = steps; left > 0; ) {
+    for (let left = steps; left > 0;) {
       const target = this.#phases === undefined ? this.#main?.nodes[0] : this.#draw(cyclic);
       const length = Math.min(left, Math.max(LENGTH.least, Math.ceil(LENGTH.share * left)), LENGTH.most);
       this.#phases ??= this.#listPhases(length);

@@ -145,7 +145,7 @@ export function* plan(root: Node, goal: Goal): Plan {
   function* walk(target: Position): Plan {
     let route: Route | undefined = routeTo(target, ({ before }) => before);
     let position = start;
-    for (let left = route.size + Math.max(PATH_LENGTH, route.size); left > 0; ) {
+    for (let left = route.size + Math.max(PATH_LENGTH, route.size); left > 0;) {
       if (position === target) route = undefined;
       const { wanted } = position;
       const edge = route?.get(position) ?? wanted ?? findNearby(position, Math.min(left, MAX_DETOUR));
@@ -163,7 +163,7 @@ export function* plan(root: Node, goal: Goal): Plan {
   }
 
   for (const target of queue) {
-    for (let failures = 0; target.wanted !== undefined && failures < goal.attempts; ) {
+    for (let failures = 0; target.wanted !== undefined && failures < goal.attempts;) {
       const { tries } = target;
       yield* walk(target);
       failures = target.tries === tries ? failures + 1 : 0;

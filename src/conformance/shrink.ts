@@ -37,7 +37,7 @@ export async function shrink(failed: Run, begin: number, timeout: number, onShor
   const tried = new Set<string>();
   let left = Math.max(WORK.steps, WORK.paths * failed.made.length);
   let best = failed;
-  for (let length = Infinity; best.made.length < length; ) {
+  for (let length = Infinity; best.made.length < length;) {
     length = best.made.length;
     for (const path of candidatesFor(() => best)) {
       if (left < 0 || now() > deadline) break;
@@ -88,7 +88,7 @@ function* candidatesFor(best: () => Run): Generator<readonly Edge[]> {
     for (const omitted of new Set(path().map(({ call }) => call[key])))
       yield path().filter(({ call }, at) => call[key] !== omitted || at === 0 || at === length() - 1);
   for (let size = length() >> 1; size >= 1; size = size > 4 ? size >> 1 : size - 1)
-    for (let at = 1; at + size <= length(); ) {
+    for (let at = 1; at + size <= length();) {
       const before = best();
       yield path().toSpliced(at, size);
       if (best() === before) at += size > 4 ? size : 1;

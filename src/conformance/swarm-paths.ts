@@ -116,7 +116,7 @@ export class SwarmPaths {
   /** Returns the number of steps that it has tried. */
   *#probe(from: Node, goal: NamedCall): Generator<Edge, number, Reply> {
     const called = new Set([goal.name]);
-    for (let node = from; called.size <= MAX_PROBES; ) {
+    for (let node = from; called.size <= MAX_PROBES;) {
       const edges = node.edges.filter((edge) => this.isTaken(edge) && !called.has(edge.call.name));
       if (edges.length === 0) break;
       const edge = this.#drawBest(edges, ({ call }) => countSharedArguments(call, goal));

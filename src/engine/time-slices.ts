@@ -59,7 +59,7 @@ class SliceSize {
   /** Works for about one slice. Returns false at the end of the work. */
   runSlice(work: Work): boolean {
     const end = performance.now() + SLICE_MS;
-    for (let now = performance.now(); now < end; ) {
+    for (let now = performance.now(); now < end;) {
       const phase = work.phaseOf?.();
       if (!work.advance(this.#pieces)) return false;
       if (work.mustPause?.()) break;

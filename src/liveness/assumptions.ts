@@ -121,7 +121,7 @@ export class AssumedBehaviours {
     const formulas = this.#formulas;
     const { conjuncts } = this.assumptions;
     const unused = new Set(this.#others);
-    for (let wanted = formulas.not(formula); ; ) {
+    for (let wanted = formulas.not(formula); ;) {
       // A cycle may still break an unused assumption.
       const onCertain = unused.size === 0 ? onFairCycle : undefined;
       const lasso = yield* this.#satisfy(wanted, allowsPrefix && conjuncts.length === 0, onCertain);

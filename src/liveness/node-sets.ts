@@ -90,7 +90,7 @@ export class NodeSets {
   /** True if a run from one of the nodes, which the state allows, accepts that the behaviour stops there. */
   acceptsStop(nodes: number, state: number): boolean {
     let [seen, staying] = [nodes, 0];
-    for (let latest = nodes; latest !== 0; ) {
+    for (let latest = nodes; latest !== 0;) {
       const allowed = this.allowedOn(latest, STOPPING, state, state);
       const next = this.after(allowed) & ~seen;
       staying |= allowed & this.#inComponents;

@@ -35,7 +35,7 @@ export class SweepWindow {
 
   /** Divides a range of states into blocks. */
   *blocks(first: number, end: number): Generator<readonly [first: number, end: number]> {
-    for (let from = first; from < end; ) {
+    for (let from = first; from < end;) {
       const to = Math.min(end, from - (from % this.block) + this.block);
       // V8 may hold the bounds as floats, and would compile the sweeps again for those.
       yield [from >>> 0, to >>> 0];

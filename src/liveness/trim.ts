@@ -31,7 +31,7 @@ export function* trim(graph: Graph, marks: Bytes, arena: Arena): TimeSliced<Slic
   const size = window.block;
   /** For each block, how many of its states are kept. */
   const kept = new Numbers(arena, Math.ceil(states / size), size);
-  for (let isPaying = true; isPaying; ) {
+  for (let isPaying = true; isPaying;) {
     const counts = { kept: 0, removed: 0 };
     for (let block = kept.length - 1; block >= 0; block--) {
       if (kept.at(block) === 0) continue;

@@ -52,7 +52,7 @@ export function replaceFile(path: string, write: (file: number) => void, { isPri
 
 /** Writes all bytes. `writeSync` may write fewer. */
 export function writeFully(file: number, bytes: Uint8Array): void {
-  for (let done = 0; done < bytes.length; ) done += writeSync(file, bytes, done);
+  for (let done = 0; done < bytes.length;) done += writeSync(file, bytes, done);
 }
 
 /** True if a path names an open file, as `/dev/stdout` does. */

@@ -111,7 +111,7 @@ function codeOfModule(text: string): string {
   const inCode = /\(\*|"(?:[^"\\\n]+|\\.)*"?|\\\*[^\n]*|====|$/g;
   const inComment = /\(\*|\*\)|$/g;
   const pieces: string[] = [];
-  for (let at = 0, depth = 0; at < module.length; ) {
+  for (let at = 0, depth = 0; at < module.length;) {
     const pattern = depth === 0 ? inCode : inComment;
     pattern.lastIndex = at;
     const { 0: sign, index } = pattern.exec(module) as RegExpExecArray;

@@ -23,7 +23,7 @@ export class Schedule {
 
   /** Ends as soon as nothing is open, or after a round in which no stage was due. */
   async run(stages: readonly Stage[], isOpen: () => boolean): Promise<void> {
-    for (let hasRun = true; hasRun; ) {
+    for (let hasRun = true; hasRun;) {
       hasRun = false;
       for (const stage of stages) {
         if (!isOpen()) return;

@@ -20,16 +20,9 @@ export function hasForm<T, Form extends string>(value: T, form: Form): value is 
   return typeof value === "object" && value !== null && form in value;
 }
 
-/** Groups items by a text, in the order of their first occurrence. Node 20 lacks `Map.groupBy`. */
+/** Groups items by a text, in the order of their first occurrence. The type says that no group is empty. */
 export function groupBy<T>(items: Iterable<T>, keyOf: (item: T) => string): ReadonlyMap<string, [T, ...T[]]> {
-  const groups = new Map<string, [T, ...T[]]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
+  return Map.groupBy(items, (item) => keyOf(item)) as Map<string, [T, ...T[]]>;
 }
 
 /** Splits a list into runs of neighbours. `joins` says whether an item belongs to the run before it. */

@@ -65,15 +65,7 @@ export interface Binder {
 }
 
 export type UnaryOperator =
-  | "not"
-  | "subsets"
-  | "unionAll"
-  | "domain"
-  | "prime"
-  | "unchanged"
-  | "enabled"
-  | "always"
-  | "eventually";
+  "not" | "subsets" | "unionAll" | "domain" | "prime" | "unchanged" | "enabled" | "always" | "eventually";
 
 export type BinaryOperator =
   | "implies"

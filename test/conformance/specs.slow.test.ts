@@ -29,7 +29,7 @@ function walk(model: Outline): object[] {
   const engine = languageOf(model).engine(model, []);
   const draw = drawing(1);
   const lines: object[] = [];
-  for (let state = initialOf(engine)[0]; lines.length < 20; ) {
+  for (let state = initialOf(engine)[0]; lines.length < 20;) {
     const branches = engine.branches(state).filter(({ next }) => next !== undefined);
     const { step, next } = branches[draw(branches.length)] ?? {};
     if (step === undefined) break;

@@ -17,7 +17,7 @@ function refuteGoal(steps: readonly (readonly number[])[], goals: readonly numbe
     },
   };
   const work = refute(formula, formulas, graphOf(STATES, [0], steps), fairTo("weak"), truthsOf(goals), "", options);
-  for (let pauses = 0; ; ) {
+  for (let pauses = 0; ;) {
     const next = work.next();
     if (next.done) return { length: next.value?.states.length, isAnnounced, pauses };
     if (isAnnounced) pauses += 1;

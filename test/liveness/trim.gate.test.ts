@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { Formulas } from "../../src/engine/ltl.js";
 import { GroupBits } from "../../src/liveness/fairness.js";
@@ -67,7 +67,7 @@ function extend(
   return part.mayHaveCycle ? trimmed(graph, part.marks) : [];
 }
 
-test("ranks and trimming keep each cycle of a growing graph, also outside their window", () => {
+test("ranks and trimming keep each cycle of a growing graph, also outside their window", async () => {
   const usual = { ...sweepSizes };
   onTestFinished(() => void Object.assign(sweepSizes, usual));
   Object.assign(sweepSizes, { block: 4, window: 8 });
@@ -97,7 +97,7 @@ test("ranks and trimming keep each cycle of a growing graph, also outside their 
       }
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
   expect(Math.min(seen.proved, seen.cyclic)).toBeGreaterThan(100);
 });
 

@@ -5,12 +5,9 @@ import { root, run } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 
 test.each([
-  ["20.19.0", "npm ci --include=dev"],
-  ["22.12.0", "npm ci --include=dev"],
-  ["24.0.0", "npm ci --include=dev"],
-  ["20.18.3", "this is Node 20.18.3"],
-  ["21.7.3", "this is Node 21.7.3"],
-  ["22.11.0", "this is Node 22.11.0"],
+  ["26.0.0", "npm ci --include=dev"],
+  ["20.19.0", "this is Node 20.19.0"],
+  ["24.15.0", "this is Node 24.15.0"],
 ])("a build without packages on Node %s says what it needs", (version, need) => {
   const cwd = temporaryFolder();
   for (const folder of ["grammar", "scripts"]) cpSync(join(root, folder), join(cwd, folder), { recursive: true });

@@ -30,7 +30,7 @@ function draw(random: Random): Drawn {
 function oracle({ initial, branches, bad, outside }: Drawn) {
   const isOutside = (node: number) => outside.some((nodes) => nodes.includes(node));
   const distance = new Map(initial.map((node) => [node, 1]));
-  for (let moved = true; moved; ) {
+  for (let moved = true; moved;) {
     moved = false;
     for (const [from, far] of [...distance]) {
       if (isOutside(from)) continue;

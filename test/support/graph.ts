@@ -2,9 +2,7 @@ import type { Fault, TransitionSystem } from "../../src/engine/transition-system
 
 /** A branch out of a node: to a node, or an error of this text. A number alone is a step of the first transition. */
 export type Branch =
-  | number
-  | { readonly to: number; readonly by?: number }
-  | { readonly fault: string; readonly by?: number };
+  number | { readonly to: number; readonly by?: number } | { readonly fault: string; readonly by?: number };
 
 /** A system drawn by hand; its states are numbers. What is not given is empty, and predicates are true of what they list. */
 export interface Graph {

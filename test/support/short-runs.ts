@@ -7,6 +7,4 @@ export const SHORT_RUN_FLAGS = [
   "--no-turbo-inlining",
   "--no-flush-bytecode",
   "--wasm-tiering-budget=100000000",
-  // Later releases of Node refuse this one.
-  ...(process.versions.node.startsWith("20.") ? ["--interrupt-budget=1000000"] : []),
 ];

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Type } from "../../src/typed/ir/ir.js";
 
 /** Small finite types of every kind, at most two levels deep. */

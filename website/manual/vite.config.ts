@@ -18,7 +18,7 @@ export default defineConfig({
   build: {
     outDir: join(root, "dist/site/manual"),
     emptyOutDir: true,
-    target: "es2023",
+    target: "es2024",
     // A module would run after the first paint, which would then have the wrong theme.
     lib: {
       entry: "browser/main.ts",

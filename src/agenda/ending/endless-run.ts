@@ -75,7 +75,7 @@ export function* seekEndlessRun(walkers: Walkers, effort: Effort, stop: () => bo
   const random = new Random(work);
   const settings = { seed: work, length: Infinity, maxWalkWork: 2 * SHARE_OF_RUN * work, unitsPerWork };
   let outlook: Outlook = "ending";
-  for (let spent = 0, start = 0; spent < vain && !stop(); ) {
+  for (let spent = 0, start = 0; spent < vain && !stop();) {
     const walk = new Walk(compiled ?? interpreted, settings, start);
     // Some steps lead to where nothing grows, and others make each later step more costly.
     const policy = omitting(random);

@@ -24,7 +24,7 @@ export function searchByEvents(agenda: Agenda): Task | undefined {
   const run = async (turn: Turn): Promise<undefined> => {
     search = new EventSearch(model, options);
     const pace = pacer();
-    for (let counted = 0, reported = 0; !search.isOver && !turn.signal.aborted && agenda.hasSpareMemory; ) {
+    for (let counted = 0, reported = 0; !search.isOver && !turn.signal.aborted && agenda.hasSpareMemory;) {
       const { failures } = search;
       await search.advance();
       if (search.failures !== failures) turn.found(search.failures, FINDER);

@@ -119,7 +119,7 @@ export class FairRuns<S> {
     const choose = random.below(2) === 0 ? this.#byChance() : this.#byHabit(this.#choose(claims));
     const end = Math.min(this.maxLength, path.length + this.#scale * LENGTH.tail);
     const visits = new Map<RunState<S>, number[]>();
-    for (let repeats = 0; repeats < MAX_REPEATS; ) {
+    for (let repeats = 0; repeats < MAX_REPEATS;) {
       const [last, at] = [present(path.at(-1)), path.length - 1];
       const earlier = cached(visits, last, () => []);
       const starts = earlier.length === 0 ? [at] : (++repeats & (repeats - 1)) === 0 ? earlier.toReversed() : [];

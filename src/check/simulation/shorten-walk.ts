@@ -101,7 +101,7 @@ class Trials<S> {
   /** Tries each kind of trial only if the cheaper ones have failed. */
   *list(): Generator<Trial<Move<S>>> {
     yield* this.#without(this.moves.filter(({ step }) => step.kind === "lose"));
-    for (let before = Infinity; this.moves.length < before; ) {
+    for (let before = Infinity; this.moves.length < before;) {
       before = this.moves.length;
       this.#isStrict = true;
       yield* this.#withoutBlocksOfEvents();
@@ -129,7 +129,7 @@ class Trials<S> {
   *#withoutBlocksOfEvents(): Generator<Trial<Move<S>>> {
     if (this.#events.length === this.moves.length) return;
     for (let size = this.#events.length >> 1; size > this.#events.length / MAX_BLOCKS; size >>= 1) {
-      for (let at = 0; at < this.#events.length; ) {
+      for (let at = 0; at < this.#events.length;) {
         const { moves } = this;
         yield* this.#without(this.#events.slice(at, at + size));
         if (this.moves === moves) at += size;

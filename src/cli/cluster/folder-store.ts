@@ -84,7 +84,7 @@ export class FolderStore implements Store {
       let written = pieces.length === 0 ? 0 : (await file.writev(pieces)).bytesWritten;
       // After a short write, the next call reports the cause.
       for (const piece of pieces) {
-        for (let done = written; done < piece.length; ) done += (await file.write(piece, done)).bytesWritten;
+        for (let done = written; done < piece.length;) done += (await file.write(piece, done)).bytesWritten;
         written = Math.max(0, written - piece.length);
       }
       await file.datasync();
@@ -118,7 +118,7 @@ export class FolderStore implements Store {
     } catch (error) {
       const code = errorCode(error);
       if (code === undefined) throw error;
-      // Node 20 has no code for EDQUOT.
+      // Node has no code for EDQUOT.
       const isFull = code === "ENOSPC" || (error as NodeJS.ErrnoException).errno === -constants.errno.EDQUOT;
       throw new StoreError(`the store ${this.#root} ${isFull ? "is full" : `cannot be ${done}`} (${code})`, isFull);
     }

@@ -82,7 +82,7 @@ export class S3Store implements Store {
     const { url, prefix } = this.#settings;
     const first = `${url}/?list-type=2&prefix=${encode(prefix + folder)}`;
     const names: string[] = [];
-    for (let next: string | undefined = first; next !== undefined; ) {
+    for (let next: string | undefined = first; next !== undefined;) {
       const page: string = (await this.#send({ method: "GET", url: next, isWhole: isWholePage })).body.toString();
       // Consoles show a folder as an empty object whose key ends in `/`.
       for (const key of textsOf(page, "Key")) if (!key.endsWith("/")) names.push(key.slice(prefix.length));

@@ -142,7 +142,7 @@ export class Switches {
     const missing = new Map(this.isComplete ? this.#suppliers : []);
     const has = (fact: string): boolean => !this.isComplete || (this.#suppliers.has(fact) && !missing.has(fact));
     const world = worldOf(open, has);
-    for (let before = -1; before !== missing.size; ) {
+    for (let before = -1; before !== missing.size;) {
       before = missing.size;
       for (const [fact, conditions] of missing) {
         if (!anyOf([...conditions])(world)) continue;

@@ -52,7 +52,7 @@ export class BlockReader {
 
   /** @throws DamagedFile if fewer bytes are left */
   take(into: Uint8Array): void {
-    for (let done = 0; done < into.length; ) {
+    for (let done = 0; done < into.length;) {
       if (this.#block.length === 0 && !this.#readBlock()) throw new DamagedFile("it ends too early");
       const count = Math.min(this.#block.length, into.length - done);
       into.set(this.#block.subarray(0, count), done);
@@ -80,7 +80,7 @@ export class BlockReader {
   }
 
   #fill(into: Uint8Array): void {
-    for (let done = 0; done < into.length; ) {
+    for (let done = 0; done < into.length;) {
       const count = readSync(this.#file, into, done, into.length - done, null);
       if (count === 0) throw new DamagedFile("it ends too early");
       done += count;

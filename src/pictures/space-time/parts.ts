@@ -17,13 +17,7 @@ export interface Label extends Size {
 }
 
 export type ArrowStyle =
-  | "message"
-  | "in transit"
-  | "lost"
-  | "write"
-  | "waiting write"
-  | "variable"
-  | NonNullable<CausalArrow["access"]>;
+  "message" | "in transit" | "lost" | "write" | "waiting write" | "variable" | NonNullable<CausalArrow["access"]>;
 
 export interface Link {
   readonly style: ArrowStyle;

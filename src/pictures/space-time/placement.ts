@@ -105,7 +105,7 @@ class Placer {
     let y = least;
     const most = least + MAX_DODGE;
     while (y <= most && !(this.#isClear(nodesAt(y), arriving) && this.#tryRow(nodesAt(y), arriving))) y += STEP;
-    if (y > most) for (y = least; !this.#tryRow(nodesAt(y), arriving); ) y += stepAfter(y - least);
+    if (y > most) for (y = least; !this.#tryRow(nodesAt(y), arriving);) y += stepAfter(y - least);
     const nodes = nodesAt(y);
     this.#nodes.push(...nodes);
     this.#events.push(event && nodes[0]);

@@ -45,7 +45,7 @@ export function leastSolution(
     return answer.kind === "sat";
   };
   if (best() > SMALL) lowerTo(SMALL);
-  for (let stride = 1; stride >= 1 && Number.isSafeInteger(best() - stride) && !deadline.isOver; )
+  for (let stride = 1; stride >= 1 && Number.isSafeInteger(best() - stride) && !deadline.isOver;)
     stride = lowerTo(best() - stride) ? 2 * stride : stride / 2;
   return solution;
 }

@@ -33,7 +33,7 @@ export function separate(
   const costOf = (atom: number): number => costs[atom] as number;
   const usable = [...costs.keys()].filter((atom) => costOf(atom) < limit).sort((a, b) => costOf(a) - costOf(b));
   const differences: Difference[] = [];
-  for (let chosen: readonly number[] | undefined = limit > 0 ? [] : undefined; chosen !== undefined; ) {
+  for (let chosen: readonly number[] | undefined = limit > 0 ? [] : undefined; chosen !== undefined;) {
     const cube = chosen.map((atom) => ({ atoms: [atom], is: hasBit(view, atom) }));
     const cost: number = chosen.reduce((sum, atom) => sum + costOf(atom), 0);
     const sample = table.nearest(cube, view);

@@ -80,7 +80,7 @@ export class Graph {
 
   #refine(root: Vertex): void {
     const symbols = [...this.#symbols.values()];
-    for (let classes = -1; this.#visits < MAX_VISITS; ) {
+    for (let classes = -1; this.#visits < MAX_VISITS;) {
       this.#hashParts();
       this.#hashContexts(root);
       this.#visits += this.#vertices.length;

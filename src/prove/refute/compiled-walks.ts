@@ -54,7 +54,7 @@ export function* walkCompiled(explorer: Explorer, sample?: number): Generator<vo
   const planned = lockstep();
   // The place that chooses the initial state must not also choose the first process.
   const randomPolicy = (): Policy => staying(random, 4 ** random.below(3), WINDOW, 1);
-  for (let count = 1; ; ) {
+  for (let count = 1; ;) {
     const { open } = goals;
     const walker = walkerOf(model, open);
     if (walker === undefined) return;

@@ -86,7 +86,7 @@ export function markElements(value: Datum | undefined, before: Datum | undefined
   for (const text of oldTexts) oldRemaining.set(text, (oldRemaining.get(text) ?? 0) + 1);
   const take = (counts: Map<string, number>, text: string) => counts.set(text, (counts.get(text) ?? 0) - 1);
   const marked: Marked[] = [];
-  for (let at = 0, from = 0; at < present.length || from < old.length; ) {
+  for (let at = 0, from = 0; at < present.length || from < old.length;) {
     const [text, oldText] = [texts[at], oldTexts[from]];
     // If two elements differ, the new one is added only if the old one still comes, and no old element can match it.
     const isAdded =

@@ -38,7 +38,7 @@ export class FlatQueue {
   append(address: number, count: number): void {
     const { form, writer } = this.#flattening;
     const positions = this.#positions;
-    for (let done = 0; done < count; ) {
+    for (let done = 0; done < count;) {
       const start = this.forms.length;
       let size = 0;
       for (writer.length = 0; done < count && size < PIECE && writer.length < PIECE_BYTES; done++) {
@@ -54,7 +54,7 @@ export class FlatQueue {
   appendForms(bytes: Uint8Array, offsets: Int32Array): void {
     const positions = this.#positions;
     const start = this.forms.length;
-    for (let done = 0; done < offsets.length; ) {
+    for (let done = 0; done < offsets.length;) {
       let size = 0;
       while (done < offsets.length && size < PIECE) positions[size++] = start + (offsets[done++] as number);
       this.starts.append(new Uint8Array(positions.buffer, 0, 8 * size));
@@ -91,7 +91,7 @@ export class FlatQueue {
   read(first: number, count: number, address: number): void {
     const { form } = this.#flattening;
     const reader = this.#reader;
-    for (let done = 0; done < count; ) {
+    for (let done = 0; done < count;) {
       const positions = this.#positionsOf(first + done, Math.min(PIECE, count - done));
       const start = positions[0] as number;
       let size = positions.length - 1;

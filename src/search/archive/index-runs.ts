@@ -148,7 +148,7 @@ class Cursor {
 /** Returns how many of `count` ascending numbers, `stride` words apart, are less than a hash. */
 function countBelow(words: Int32Array, count: number, stride: number, hash: number): number {
   let low = 0;
-  for (let high = count; low < high; ) {
+  for (let high = count; low < high;) {
     const middle = (low + high) >>> 1;
     if ((words[stride * middle] as number) < hash) low = middle + 1;
     else high = middle;

@@ -89,7 +89,7 @@ export class KeySet {
   /** Fills an empty set with the `words` that another one has saved. Returns false if they are no records. */
   load(words: number, take: (into: Uint8Array) => void): boolean {
     let buffer = new Int32Array(MIN_ADDED);
-    for (let filled = 0; this.words < words; ) {
+    for (let filled = 0; this.words < words;) {
       const left = words - this.words;
       const end = Math.min(buffer.length, left);
       take(new Uint8Array(buffer.buffer, 4 * filled, 4 * (end - filled)));

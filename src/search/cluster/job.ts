@@ -241,7 +241,7 @@ class Job implements Receiver {
       const size = sizeAt(words, at, width);
       const array = staged.reserve(size + 2);
       let { length } = staged;
-      for (const end = at + size; at < end; ) array[length++] = words[at++] as number;
+      for (const end = at + size; at < end;) array[length++] = words[at++] as number;
       array[length] = origin;
       staged.length = length + 2;
     }
@@ -279,7 +279,7 @@ class Job implements Receiver {
       this.#found += count;
       this.#outbox.beginBatch(part, offset);
       expander.load(states, count, workBytes / 4);
-      for (let next = 0; next < count; ) {
+      for (let next = 0; next < count;) {
         next = expander.search(next, count, isExpanded, this.#tally);
         if (this.isFull) await this.#writeOut();
       }

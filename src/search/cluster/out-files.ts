@@ -142,7 +142,7 @@ async function readSection(files: SearchFiles, name: string, size: number, parti
 
 function groupsOf(words: Int32Array, sender: number): Group[] {
   const groups: Group[] = [];
-  for (let at = 0; at < words.length; ) {
+  for (let at = 0; at < words.length;) {
     const start = at + GROUP_HEADER;
     const origin = [sender, words[at] as number, words[at + 1] as number] as const;
     at = start + (words[at + 2] as number);

@@ -87,7 +87,7 @@ export class Covering {
       for (let left = count; left > 0 && counters.end === undefined; left--) {
         const state = this.states[this.#next++];
         if (state === undefined) counters.end = "exhausted";
-        for (let at = state; at?.isOpen && counters.end === undefined; ) at = this.#expand(at);
+        for (let at = state; at?.isOpen && counters.end === undefined;) at = this.#expand(at);
       }
     } catch (error) {
       if (!this.code.instance.isFull && !(error instanceof RangeError)) throw error;

@@ -259,7 +259,7 @@ export class GraphBuilder {
     this.#recorded?.log.clear();
     const join = new StateJoin(states, this.arena, this.#retained.keyWords64);
     this.#numbers = join;
-    for (let first = this.#expanded; first < finished; ) {
+    for (let first = this.#expanded; first < finished;) {
       const done = this.#enumerate(first, finished);
       if (done === 0) {
         this.#enlargeBlock();

@@ -197,7 +197,7 @@ export class MappedSteps {
     const { views, code } = block;
     const node = this.#mappedStates.nodeOf(number, block);
     const all: number[] = [];
-    for (let count = STEPS; count === STEPS; ) {
+    for (let count = STEPS; count === STEPS;) {
       count = block.call("expand", node, all.length / 2);
       for (let step = code.steps; step < code.steps + count * STEP; step += STEP)
         all.push(this.#mappedStates.numberOf(views.get(step), block), this.#uniqueActor(views.get(step + 4)));

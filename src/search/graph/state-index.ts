@@ -88,7 +88,7 @@ export class StateIndex implements StateNumbering {
     const { batch, words64 } = this.shape;
     if (count <= batch) return this.#findBatch(states, count);
     const found = new Uint32Array(count);
-    for (let from = 0; from < count; ) {
+    for (let from = 0; from < count;) {
       const end = Math.min(count, from + batch);
       found.set(this.#findBatch(states.subarray(8 * words64 * from, 8 * words64 * end), end - from), from);
       from = end;

@@ -31,7 +31,7 @@ export function* findStutteringSteps(
   };
   let blocks = createBlocks(BRANCHES);
   try {
-    for (let first = 0; first < retained.finished; ) {
+    for (let first = 0; first < retained.finished;) {
       const block = blocks.current;
       const count = Math.min(BLOCK, retained.values?.blockSize ?? BLOCK, retained.finished - first);
       block.load(first, count);

@@ -88,7 +88,7 @@ export class ArchiveTeam {
       this.#queue.append(address, count);
       return;
     }
-    for (let done = 0; done < count; ) {
+    for (let done = 0; done < count;) {
       const fitting = Math.ceil((PLANNED_SHARE * this.#exchange.bytes.length) / this.#stateBytes);
       const size = Math.min(count - done, plan.batch, fitting);
       const before = forms.length;

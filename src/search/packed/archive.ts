@@ -107,7 +107,7 @@ export class Archive {
     let filled = 0;
     for (const shard of shards.keys()) {
       for (const states of delayed.save(shard)) {
-        for (let from = 0; from < states.length; ) {
+        for (let from = 0; from < states.length;) {
           const some = states.subarray(from, from + room - filled);
           worker.views.bytes.set(some, plan.states + filled);
           from += some.length;

@@ -30,7 +30,7 @@ export class EntryNumbering {
     const archived = present(this.#values.archived);
     const bytes = new Uint8Array(words.buffer);
     let to = first;
-    for (let from = first; from < end; ) {
+    for (let from = first; from < end;) {
       const start = to;
       while (to < start + this.#firstStep) words[to++] = words[from++] as number;
       for (let left = words[start + entry.branches] as number; left > 0; left--) {

@@ -132,7 +132,7 @@ export class ValueHeap {
 
 /** Sets the bytes between two addresses to 0. Pages that were never written to do not become resident. */
 function clearRange(words: Int32Array, from: number, to: number): void {
-  for (let at = from / 4, end = Math.ceil(to / 4); at < end; ) {
+  for (let at = from / 4, end = Math.ceil(to / 4); at < end;) {
     const next = words[at] === 0 ? at + 1 : Math.min(end, (at | (PAGE_WORDS - 1)) + 1);
     if (words[at] !== 0) words.fill(0, at, next);
     at = next;

@@ -223,7 +223,7 @@ export class Shortener {
     const taken = this.#steps.slice(0, kept);
     const waiting: Step[] = [];
     graph.ground.work += WORK.trial;
-    for (let next = 0; taken.length < limit; ) {
+    for (let next = 0; taken.length < limit;) {
       const node = present(taken.at(-1)).to;
       let step = graph.stepsFrom(node).find(({ failure }) => failure === goal);
       if (step !== undefined) {

@@ -53,7 +53,7 @@ function outlineOf(value: Tree): number {
 /** Returns the share of common tokens, from 0 to 1. Both lists are sorted. */
 export function likenessOf(one: Int32Array, other: Int32Array): number {
   let common = 0;
-  for (let [left, right] = [0, 0]; left < one.length && right < other.length; ) {
+  for (let [left, right] = [0, 0]; left < one.length && right < other.length;) {
     const [first, second] = [one[left] as number, other[right] as number];
     if (first === second) common += 1;
     if (first <= second) left += 1;

@@ -23,7 +23,7 @@ export class CachedRows {
    */
   read(position: number, count: number, into: Uint8Array): void {
     const pages = this.#pages;
-    for (let done = 0; done < count; ) {
+    for (let done = 0; done < count;) {
       const page = Math.floor((position + done) / PAGE);
       const end = Math.min(count, PAGE * (page + 1) - position) | 0;
       const shift = (PAGE * (this.#slotOf(page, position + end) - page) + position) | 0;

@@ -14,7 +14,7 @@ export class Checksum {
   #high = 0x4f6cdd1d;
 
   add(bytes: Uint8Array): this {
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const count = Math.min(PIECE - this.#filled, bytes.length - at);
       this.#bytes.set(bytes.subarray(at, at + count), this.#filled);
       this.#filled += count;

@@ -130,7 +130,7 @@ export abstract class PagedList<Page extends Items = Items> implements PageOwner
 
   #eachPiece(first: number, count: number, isWrite: boolean, visit: (piece: Items, at: number) => void): void {
     const { bits } = this;
-    for (let at = 0; at < count; ) {
+    for (let at = 0; at < count;) {
       const from = (first + at) & ((1 << bits) - 1);
       const piece = this.map((first + at) >>> bits, isWrite).subarray(from, from + count - at);
       visit(piece, at);

@@ -68,7 +68,7 @@ export class Predecessors {
    */
   path(state: number): readonly number[] {
     const branches: number[] = [];
-    for (let at: number | undefined = state; at !== undefined; ) {
+    for (let at: number | undefined = state; at !== undefined;) {
       const { from, branch } = this.arrival(at);
       branches.push(branch);
       at = from;

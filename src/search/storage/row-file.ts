@@ -134,7 +134,7 @@ export class Rows {
   *save(): Generator<Uint8Array, void, undefined> {
     const piece = this.#chunks.take();
     try {
-      for (let at = this.#start; at < this.#end; ) {
+      for (let at = this.#start; at < this.#end;) {
         const chunk = Math.floor(at / CHUNK);
         const into = piece.subarray(0, Math.min(CHUNK * (chunk + 1), this.#end) - at);
         this.#copy(chunk, at - chunk * CHUNK, into);
@@ -156,7 +156,7 @@ export class Rows {
   load(first: number, length: number, take: (into: Uint8Array) => void, between: () => void = () => {}): void {
     this.#start = first * this.width;
     this.#end = this.#start;
-    for (const end = length * this.width; this.#end < end; ) {
+    for (const end = length * this.width; this.#end < end;) {
       const chunk = Math.floor(this.#end / CHUNK);
       const stop = Math.min(CHUNK * (chunk + 1), end);
       take(this.#writable(chunk).subarray(this.#end - chunk * CHUNK, stop - chunk * CHUNK));

@@ -219,7 +219,7 @@ export class Shard extends ShardMemory {
    */
   load(size: number, take: (into: Uint8Array) => void): boolean {
     if (!this.makeRoom(this.size + size)) return false;
-    for (let left = size; left > 0; ) {
+    for (let left = size; left > 0;) {
       const count = Math.min(left, this.room);
       take(this.packed(0, count));
       this.#call.add(count);

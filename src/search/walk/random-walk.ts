@@ -246,7 +246,7 @@ export class Walk implements Cursor, Branches, Stuttering {
     const { walker } = this;
     const inside: number[] = [];
     const { draws } = walker;
-    for (let branches = first, redraws = 0; ; ) {
+    for (let branches = first, redraws = 0; ;) {
       for (let branch = 0; branch < branches; branch++) {
         if (this.#check(branch)) inside.push(branch);
         if (walker.violations.length > 0) return [branch];

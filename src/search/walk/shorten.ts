@@ -26,7 +26,7 @@ export function* trialsOf<Move extends { readonly actor: unknown }>(
     if (kept >= 0) yield { kept, rest: walk.moves.slice(kept).filter((move) => move.actor !== actor) };
   }
   for (let size = walk.moves.length >> 1; size > 0; size = isThorough && size <= SMALL_BLOCK ? size - 1 : size >> 1) {
-    for (let at = 0; at < walk.moves.length; ) {
+    for (let at = 0; at < walk.moves.length;) {
       const { moves } = walk;
       yield { kept: at, rest: moves.slice(at + size) };
       if (walk.moves === moves) at += size;

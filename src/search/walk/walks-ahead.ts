@@ -80,7 +80,7 @@ export function walkThread({ code, settings, log, memory }: WalkThreadSetup): Ru
   };
   return (_, index, workers) => {
     try {
-      for (let left = views.doubles[DRAWS_CELL / 8] ?? 0; left > 0 && isOpen(log); ) {
+      for (let left = views.doubles[DRAWS_CELL / 8] ?? 0; left > 0 && isOpen(log);) {
         walk ??= new Walk(walker, settings, log[head.next] ?? 0);
         left = walk.advance(left);
         if (walk.ending === undefined) return;

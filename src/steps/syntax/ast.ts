@@ -198,12 +198,7 @@ export interface ChannelDeclaration extends Declared {
 }
 
 export type ClaimKind =
-  | "invariant"
-  | "inductive invariant"
-  | "step invariant"
-  | "property"
-  | "reachable"
-  | "always possible";
+  "invariant" | "inductive invariant" | "step invariant" | "property" | "reachable" | "always possible";
 
 export interface ClaimDeclaration extends Declared {
   readonly kind: "claim";

@@ -239,7 +239,7 @@ function skipperOf(input: Input): () => number {
   const findEnd = (start: number): number => {
     if (ends.size > LONG_TEXT) ends.clear();
     let end = start;
-    for (SPACE.lastIndex = start; SPACE.test(input.source); ) end = SPACE.lastIndex;
+    for (SPACE.lastIndex = start; SPACE.test(input.source);) end = SPACE.lastIndex;
     return end;
   };
   return () => {

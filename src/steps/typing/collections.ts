@@ -176,7 +176,7 @@ function intendedBody(t: Inference, e: ast.ExprNode<"fold">, type: Type): ast.Ex
   const own = new Set([e.accumulator, ...namesIn(e.pattern)].map((node) => t.symbol(node)));
   const hasOwnName = (part: ast.Expr): boolean =>
     allExpressions([part]).some((each) => each.kind === "name" && t.symbol(each) && own.has(t.symbol(each)));
-  for (let rest = e.body; rest.kind === "binary" && isLoose(rest.operator) && !hasOwnName(rest.right); ) {
+  for (let rest = e.body; rest.kind === "binary" && isLoose(rest.operator) && !hasOwnName(rest.right);) {
     rest = rest.left;
     const left = t.typeOf.get(rest);
     if (left !== undefined && t.types.join(type, left) !== undefined) return rest;

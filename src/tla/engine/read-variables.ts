@@ -66,7 +66,7 @@ function isVariable(expr: Expr): boolean {
 /** Returns the sources, with the expressions and names to which their values are passed on. */
 function spread(all: readonly Expr[], isSource: (expr: Expr) => boolean): ReadonlySet<Expr | Name> {
   const found = new Set<Expr | Name>(all.filter(isSource));
-  for (let known = 0; known < found.size; ) {
+  for (let known = 0; known < found.size;) {
     known = found.size;
     for (const expr of all) {
       if (resultsOf(expr).some((each) => found.has(each))) found.add(expr);

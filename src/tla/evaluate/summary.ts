@@ -103,7 +103,7 @@ export class Summaries {
     this.#lowest = Number.POSITIVE_INFINITY;
     this.#open.set(definition, entry);
     try {
-      for (let isStable = false; !isStable; ) {
+      for (let isStable = false; !isStable;) {
         const summary = join([entry.summary, this.of(definition.body)]);
         isStable = !this.#recursive.has(definition) || weight(summary) === weight(entry.summary);
         entry.summary = summary;

@@ -48,7 +48,7 @@ function replace(h: Heap, replacement: Value, pattern: Value, whole: Value, isOn
   const [sought, units] = [unitsOf(h, pattern), unitsOf(h, whole)];
   let result = subSequence(h, whole, 1, 0);
   let done = 0;
-  for (let at = find(h, sought, units, 0); at >= 0 && at < units.length; ) {
+  for (let at = find(h, sought, units, 0); at >= 0 && at < units.length;) {
     result = concatenate(h, concatenate(h, result, subSequence(h, whole, done + 1, at)), replacement);
     done = at + sought.length;
     at = isOnce ? -1 : find(h, sought, units, Math.max(done, at + 1));

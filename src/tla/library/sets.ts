@@ -49,7 +49,7 @@ MapThenFoldSet(op(_, _), base, f(_), choose(_), S) == NATIVE
       ["operator", "value", "operator", "operator", "value"],
       ({ heap: h }, op, base, map, choose, set) => {
         const chosen: Value[] = [];
-        for (let rest = explicit(h, set); rest !== h.emptySet; ) {
+        for (let rest = explicit(h, set); rest !== h.emptySet;) {
           const element = force(h, choose(rest));
           const smaller = difference(h, rest, setOf(h, [element]));
           if (smaller === rest) {

@@ -160,7 +160,7 @@ export class Branches {
   #emit(words: Int32Array, start: number, end: number, emit: Step): boolean {
     const now = this.#now;
     const next = this.#next;
-    for (let at = start; at < end; ) {
+    for (let at = start; at < end;) {
       const changes = words[at++] as number;
       for (let index = 0; index < now.length; index++) next[index] = now[index] as Value;
       for (const last = at + (changes === DEAD ? 2 : 2 * changes); at < last; at += 2) {

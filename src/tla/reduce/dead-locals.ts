@@ -73,7 +73,7 @@ function deadLocalOf(
   const isReset = (edge: Edge): boolean => mayReset(edge) && !edge.targets.some((label) => live.has(label));
   // If only some edges to a label had a reset, one state would become two. So such a label counts as live.
   const own = labelsOfProcess(owner, edges);
-  for (let known = -1; !hasOldResets && known < live.size; ) {
+  for (let known = -1; !hasOldResets && known < live.size;) {
     known = live.size;
     const carrying = edges.filter((edge) => own.has(edge.action.label) && isLeftBehind(edge) && !isReset(edge));
     for (const label of carrying.flatMap(({ targets }) => targets)) if (own.has(label)) live.add(label);

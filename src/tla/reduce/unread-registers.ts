@@ -52,7 +52,7 @@ export function dropUnreadWrites(spec: Spec): void {
 
   // A write that stays may be one that reads, so all its registers keep their values.
   const isUnread = (key: Key): boolean => !observed.has(key) && (typeof key === "number" || key.startsWith("s:"));
-  for (let size = -1; size !== observed.size; ) {
+  for (let size = -1; size !== observed.size;) {
     size = observed.size;
     for (const write of writes)
       if (!keysIn([write]).every(isUnread)) for (const key of keysIn([write])) observed.add(key);

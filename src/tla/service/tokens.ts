@@ -29,7 +29,7 @@ export function algorithmTokens(text: string, from: number): Token[] {
   const tokens: Token[] = [];
   let [lineStart, depth] = [from, 0];
   try {
-    for (const words = new Words(text.slice(from), from); !words.at(""); ) {
+    for (const words = new Words(text.slice(from), from); !words.at("");) {
       const { start, end } = words.span;
       const previous = tokens.at(-1);
       const lineBreak = text

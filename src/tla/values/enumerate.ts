@@ -166,7 +166,7 @@ const FINITE_FORMS: ReadonlyMap<number, string> = new Map([
 
 /** Returns the tag of the first infinite set from which this one is built, such as `Nat` or `Seq(S)`. */
 function infiniteTagIn(h: Heap, given: Value): number {
-  for (let set = given; ; ) {
+  for (let set = given; ;) {
     const tag = h.header(set) & TAG;
     if (![SUBSETS, FUNCTIONS, PRODUCT, UNION, INTERSECTION, DIFFERENCE, FILTERED].includes(tag)) return tag;
     const operands = tag === PRODUCT ? factorsOf(h, set) : [operand(h, set, 0), operand(h, set, 1)];

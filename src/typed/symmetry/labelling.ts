@@ -100,7 +100,7 @@ class Partition {
   refine(level: number, state: Pick<Labelled<unknown>, "signatures">): number {
     const { order } = this;
     let trace = 0;
-    for (let isSplit = true; this.restore(level) < order.length && isSplit; ) {
+    for (let isSplit = true; this.restore(level) < order.length && isSplit;) {
       const signatures = state.signatures(this.cells);
       const signatureAt = (at: number): number => present(signatures[present(order[at])]);
       order.forEach((member, from) => {

@@ -118,7 +118,7 @@ export function* eachInteger(low: number, high: number): Generator<number> {
 function* eachTuple(types: readonly Type[]): Generator<readonly Value[]> {
   const items: Value[] = [];
   const open: Iterator<Value>[] = [];
-  for (let at = 0; at >= 0; ) {
+  for (let at = 0; at >= 0;) {
     const type = types[at];
     if (type === undefined) {
       yield items.slice();
@@ -137,7 +137,7 @@ function* eachTuple(types: readonly Type[]): Generator<readonly Value[]> {
 export function* eachSubset(elements: readonly Value[]): Generator<SetValue> {
   for (let size = 0; size <= elements.length; size++) {
     const chosen = Array.from({ length: size }, (_, at) => at);
-    for (let at = size; at >= 0; ) {
+    for (let at = size; at >= 0;) {
       yield setOfSorted(chosen.map((index) => present(elements[index])));
       // The last element that can move on does so, and those after it follow.
       at = size - 1;

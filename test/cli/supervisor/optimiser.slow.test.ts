@@ -21,10 +21,10 @@ const SCRIPT = `
       console.log(during === before, after === before, tuned === before, tag() === before);
     });`;
 
-const isTuned = /^2[04]\./.test(process.versions.node);
+const isTuned = /^26\./.test(process.versions.node);
 
 test.each([
-  ["are tuned in Node 20 and 24, and restored after a proof", [], "", !isTuned],
+  ["are tuned in Node 26, and restored after a proof", [], "", !isTuned],
   ["are tuned in a process of a pool", POOL_FLAGS, "", !isTuned],
   ["stay if the user has given some", ["--no-turbo-inlining"], "", true],
   ["stay if tuning is switched off", [], "v8-flags", true],

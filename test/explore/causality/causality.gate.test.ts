@@ -145,7 +145,7 @@ describe("causality by shared variables", () => {
       const start = starts[random(starts.length)];
       if (start === undefined) throw new Error("no initial state");
       const steps: StepperStep[] = [];
-      for (let state: StepperState | undefined = start; state !== undefined && steps.length < 25; ) {
+      for (let state: StepperState | undefined = start; state !== undefined && steps.length < 25;) {
         const enabled: readonly StepperStep[] = own.steps(state).filter((step) => step.state !== undefined);
         const step: StepperStep | undefined = enabled[random(enabled.length || 1)];
         if (step !== undefined) steps.push(step);

@@ -67,7 +67,7 @@ class Search {
     if (start === undefined) return { wait: undefined, lines: [] };
     let { draft, left } = start;
     const unused = new Set(this.pool);
-    for (let size = Number.POSITIVE_INFINITY; sizeOf(left) < size; ) {
+    for (let size = Number.POSITIVE_INFINITY; sizeOf(left) < size;) {
       size = sizeOf(left);
       for (const line of unused) {
         if (left.states.length === 0) return draft;

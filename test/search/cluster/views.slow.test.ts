@@ -55,7 +55,7 @@ const viewOf = (state: number): number => Math.floor(state / HIDDEN);
 function levelsOf(graph: readonly (readonly number[])[]): number[][] {
   const seen = new Set<number>();
   const levels: number[][] = [];
-  for (let reached = [0]; ; ) {
+  for (let reached = [0]; ;) {
     const level = reached.sort((a, b) => a - b).filter((state) => !seen.has(viewOf(state)) && seen.add(viewOf(state)));
     if (level.length === 0) return levels;
     levels.push(level);

@@ -52,7 +52,7 @@ function spread(layout: Layout): Layout {
   for (const [slot, place] of slots.entries())
     if (isScratch(place, layout)) spread[slot] = { ...place, bit: place.bit + 32 * added };
   const scratch = layout.scratch && { ...layout.scratch, first: layout.scratch.first + added };
-  return { words: all, chunks, packed: all > 3 ? 3 : all, slots: spread, scratch };
+  return { words: all, chunks, packed: Math.min(all, 3), slots: spread, scratch };
 }
 
 async function run(

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { checkWith } from "../../support/check-with.js";
@@ -182,7 +182,7 @@ const limits = fc.record({
 
 describe("the search over packed states and the one over values", () => {
   it(`agree on random graphs (seed ${SEED})`, async () => {
-    const property = fc.asyncProperty(
+    const property = fc.property(
       drawnModel,
       limits,
       fc.constantFrom(1, 2, 3, 5, 9),

@@ -154,7 +154,7 @@ test("a growing graph has a counterexample as soon as the oracle has one, also b
     const system = sweep.draw(6 + (round % 9));
     const growth: Omit<Growth, "finished"> = { arena: new Arena(pages), parts: new Map() };
     let claims = [...new Set(range(4).map(() => oneOf(sweep.random, CLAIMS))), "r ~> s", "<>p => []<>q"];
-    for (let finished = 0; finished < system.states; ) {
+    for (let finished = 0; finished < system.states;) {
       finished = Math.min(system.states, finished + 1 + sweep.random(4));
       const [part, before] = [partOf(system, finished), [...growth.parts]];
       claims = claims.filter((claim) => sweep.check(part, claim, { ...growth, finished }) === "holds");

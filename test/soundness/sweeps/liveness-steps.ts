@@ -150,7 +150,7 @@ function symmetricWith(claim: string, verdict: string, second: number): System {
   };
   const plan = { used: [5], links: [0, second].map((actor) => ({ from: 0, to: 0, actor })) };
   const first = present(casesOf(claim)[0]);
-  for (const random = seeded(second); ; ) {
+  for (const random = seeded(second); ;) {
     const system = { ...drawSymmetric(random, plan, STRENGTHS), isTrue };
     const weak = { ...system, steps: system.steps.filter(({ actor }) => actor < 3), groups: system.groups.slice(0, 3) };
     if (verdictOf(weak, first) === "holds" && verdictOf(system, first) === verdict) return system;

@@ -14,7 +14,7 @@ function diceOf(seed: number): (bound: number) => number {
 }
 
 function walk(graph: Graph, targets: readonly number[][], roll: (bound: number) => number, length: number) {
-  for (let states = 0, node = -1; ; ) {
+  for (let states = 0, node = -1; ;) {
     const next = targets[node + 1] ?? [];
     if (next.length < (graph.branches[node] ?? graph.initial).length)
       return { states, ending: "violation", failures: ["error"] } as const;

@@ -123,7 +123,7 @@ export async function shrink(checker: Checker, relation: Relation, seed: number,
   const lengthWith = (part: readonly unknown[], index: number) =>
     lengthOf(inputsBy((each) => (each === part ? index : choose(each))));
   let [best, left] = [failed, MAX_SHRINKING_TRIALS];
-  for (let before: Trial | undefined; before !== best; ) {
+  for (let before: Trial | undefined; before !== best;) {
     before = best;
     parts.clear();
     inputsBy(choose);

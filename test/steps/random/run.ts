@@ -84,7 +84,7 @@ async function one(
   let failing: { readonly trial: Trial; readonly class: string } | undefined;
   let latest = "";
   let isDrawn = true;
-  const property = fc.asyncProperty(specs, async (spec) => {
+  const property = fc.property(specs, async (spec) => {
     const model = modelOf(spec);
     if (model === undefined && isDrawn) report.invalid += 1;
     const counted = isDrawn ? report : undefined;
@@ -100,9 +100,17 @@ async function one(
     }
     return true;
   });
-  const { failed, counterexample } = await fc.check(property, { seed, numRuns: 1, endOnFailure: !mayShrink });
-  if (!failed || counterexample === null || failing === undefined) return undefined;
-  return { seed, text: counterexample[0].text, ...failing.trial, difference: latest };
+  let text: string | undefined;
+  const keepSmallest: fc.Plugin<[Piece]> = () => ({
+    onAllRunsComplete: ({ counterexample }) => {
+      text = counterexample?.[0].text;
+    },
+  });
+  // Without the default reporter, a failure is no exception.
+  const plugins = { noDefaultPlugins: true, plugins: [keepSmallest] };
+  await fc.assert(property, { seed, numRuns: 1, endOnFailure: !mayShrink, ...plugins });
+  if (text === undefined || failing === undefined) return undefined;
+  return { seed, text, ...failing.trial, difference: latest };
 }
 
 /** Returns the kind of a difference, so that shrinking does not switch from one bug to another. */

@@ -18,8 +18,8 @@ export class RandomSpecs extends fc.Arbitrary<Piece> {
     return typeof value === "object" && value !== null && "template" in value;
   }
 
-  override shrink(spec: Piece): fc.Stream<fc.Value<Piece>> {
-    return fc.stream(smaller(spec)).map((each) => new fc.Value(each, undefined));
+  override shrink(spec: Piece): IteratorObject<fc.Value<Piece>> {
+    return Iterator.from(smaller(spec)).map((each) => new fc.Value(each, undefined));
   }
 }
 

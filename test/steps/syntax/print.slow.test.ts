@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Source } from "../../../src/base/source.js";
 import type * as ast from "../../../src/steps/syntax/ast.js";
@@ -50,13 +50,13 @@ test.each(corpus)("%s keeps its tree and comments if it is printed or formatted,
 });
 
 describe("printing a tree", () => {
-  test("random trees are read again as they were", () => {
+  test("random trees are read again as they were", async () => {
     const property = fc.property(fc.integer(), (start) => {
       const spec = new Grower(start).spec();
       const again = specOf(print(spec));
       expect(withoutSpans({ ...again, comments: [] })).toEqual(withoutSpans(spec));
     });
-    fc.assert(property, { seed, numRuns: 300 });
+    await fc.assert(property, { seed, numRuns: 300 });
   });
 });
 
@@ -66,7 +66,7 @@ describe("formatting", () => {
     expect("diagnostics" in result && result.diagnostics.map(({ code }) => code)).toEqual(["E0114"]);
   });
 
-  test("whatever blanks, line breaks and comments stand between the words", () => {
+  test("whatever blanks, line breaks and comments stand between the words", async () => {
     const texts = corpus.map(([, text]) => text);
     const disorder = fc.record({
       text: fc.constantFrom(...texts),
@@ -79,7 +79,7 @@ describe("formatting", () => {
       expect(withoutSpans(specOf(once))).toEqual(withoutSpans(spec));
       expect(formatted(once)).toBe(once);
     });
-    fc.assert(property, { seed, numRuns: 80 });
+    await fc.assert(property, { seed, numRuns: 80 });
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { hash, Set as ImmutableSet, is } from "immutable";
 import { describe, expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
@@ -12,8 +12,8 @@ import { smallTypes } from "../../support/types.js";
 
 const seed = 20260101;
 const law = (name: string, property: (type: Type) => void): void => {
-  test(`${name} (seed ${seed})`, () => {
-    fc.assert(fc.property(smallTypes, property), { seed, numRuns: 150 });
+  test(`${name} (seed ${seed})`, async () => {
+    await fc.assert(fc.property(smallTypes, property), { seed, numRuns: 150 });
   });
 };
 

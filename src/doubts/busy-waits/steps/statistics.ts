@@ -37,7 +37,7 @@ export function sliceOf(
   };
   for (const expr of exprs) walk.visitExpr(expr);
   const rest = new Set(statements);
-  for (let size = 0; size !== rest.size; ) {
+  for (let size = 0; size !== rest.size;) {
     size = rest.size;
     for (const each of [...rest].filter(steers)) {
       rest.delete(each);

@@ -149,7 +149,7 @@ export function foldSet(step: Operator, base: Value, set: Value): Value {
   // This refuses an infinite set.
   writeSet(set);
   // A step may conclude something from the type of `rest`, so that has to contain each partial result.
-  for (let { type } = base; ; ) {
+  for (let { type } = base; ;) {
     const result = union(base, unionOfAll(image(set, termOf(type, listed([])))));
     if (isWithin(result.type, type)) return result;
     type = widened(type, join(type, result.type));
@@ -160,7 +160,7 @@ export function foldSet(step: Operator, base: Value, set: Value): Value {
 export function foldInOrder(step: Operator, base: Value, source: Code, of: Type): Value {
   if (of.length === 0) return valueAfter([opaque(source, [{ kind: "sequence", of }])], base);
   const [x, item] = local(of);
-  for (let { type } = base; ; ) {
+  for (let { type } = base; ;) {
     const [pattern, sofar] = local(type);
     const next = step(sofar, item);
     if (isWithin(next.type, type)) {

@@ -216,7 +216,7 @@ function isTokenMatch(wanted: string, failure: ParseFailure, distance: number): 
 function pathEnds(failure: ParseFailure, first: number): readonly number[] {
   if (!isTokenMatch("x", failure, first) || failure.at(first - 1).text === ".") return [];
   const ends: number[] = [];
-  for (let last: number | undefined = first; last !== undefined; ) {
+  for (let last: number | undefined = first; last !== undefined;) {
     ends.push(failure.index + last + 1);
     const next: string = failure.at(last + 1).text;
     last = next === "[" ? failure.partner(last + 1) : next === "." ? last + 2 : undefined;
@@ -243,7 +243,7 @@ function valueEnds(failure: ParseFailure, start: number): readonly number[] {
 /** Returns the ends of balanced runs of tokens, shortest first. */
 function balancedRunEnds(failure: ParseFailure, start: number, isOverLines: boolean): readonly number[] {
   const ends = [start];
-  for (let index = start; ; ) {
+  for (let index = start; ;) {
     const token = failure.at(index - failure.index);
     if (token.kind === "end" || (!isOverLines && index > start && failure.isFirstOnLine(index - failure.index)))
       return ends;

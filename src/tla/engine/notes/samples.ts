@@ -39,7 +39,7 @@ export class ConstantDefinitions {
       expr.kind === "instance" ? expr.instance.substitutions : [],
     );
     const isOfParameter = (expr: Expr): boolean => expr.kind === "call" && expr.target.kind === "parameter";
-    for (let known = -1; known < this.#replaced.size; ) {
+    for (let known = -1; known < this.#replaced.size;) {
       known = this.#replaced.size;
       for (const { declaration, expr } of new Set(substitutions))
         if (this.#mayChange(expr) || [...closureOf([expr], childrenOf)].some(isOfParameter))

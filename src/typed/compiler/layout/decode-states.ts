@@ -119,7 +119,7 @@ function createMove(
 }
 
 function copyBits(from: Uint32Array, at: number, to: Uint32Array, into: number, width: number): void {
-  for (let done = 0; done < width; ) {
+  for (let done = 0; done < width;) {
     const [source, target] = [at + done, into + done];
     const [low, high] = [source & 31, target & 31];
     const count = Math.min(width - done, 32 - low, 32 - high);

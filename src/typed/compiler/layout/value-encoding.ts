@@ -208,7 +208,7 @@ export function toWholeWords(bits: number): number {
 /** Returns the distance between the elements of a wide row, in bits. */
 function strideOf(type: Type): number {
   const width = widthOf(type);
-  if (width > 32) return width > MAX_SMALL ? width : MAX_SMALL;
+  if (width > 32) return Math.max(width, MAX_SMALL);
   return width === 0 ? 0 : 2 ** Math.ceil(Math.log2(width));
 }
 

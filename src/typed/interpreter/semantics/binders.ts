@@ -28,7 +28,7 @@ export function* choicesAt(
 ): Generator<readonly Value[] | EvaluationFault> {
   const chosen: Value[] = [];
   const open: (Iterator<Value> | undefined)[] = [];
-  for (let at = 0; at >= 0; ) {
+  for (let at = 0; at >= 0;) {
     const point = points[at];
     if (point === undefined) {
       yield chosen;

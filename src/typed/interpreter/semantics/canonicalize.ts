@@ -98,7 +98,7 @@ function orderOf(state: State, { size }: SymmetricType, marks: readonly Mark[], 
     .map((_, member) => member)
     .sort((left, right) => compareMembers(left, right) || left - right);
   const tied: { from: number; to: number }[] = [];
-  for (let from = 0; from < size; ) {
+  for (let from = 0; from < size;) {
     let to = from + 1;
     while (to < size && compareMembers(present(members[from]), present(members[to])) === 0) to += 1;
     if (to - from > 1) tied.push({ from, to });

@@ -62,7 +62,7 @@ export function evaluateRecursive(call: Call, frame: Frame): Value {
 }
 
 function runCalls(outermost: Activation, frame: Frame): Value {
-  for (let current = outermost; ; ) {
+  for (let current = outermost; ;) {
     try {
       const result = evaluateBody(current, 0, frame);
       if (current.caller === undefined) return result;

@@ -148,7 +148,7 @@ export function givenWalk(graph: Graph, transitions: readonly string[]): readonl
 
 function walk(graph: Graph, length: number, choose: (steps: Step[], at: number) => Step | undefined): readonly Step[] {
   const taken: Step[] = [];
-  for (let steps = graph.starts; taken.length < length; ) {
+  for (let steps = graph.starts; taken.length < length;) {
     const sound = steps.filter(({ next }) => next !== undefined);
     const step = choose(sound, taken.length);
     if (step === undefined) break;

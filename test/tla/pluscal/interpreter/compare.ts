@@ -39,7 +39,7 @@ export function interpret(algorithm: Algorithm): Node<State>[] | undefined {
 
 /** Returns the first algorithm of a seed whose graph is neither trivial nor large. */
 export function draw(seed: number): Sample & { graph: Node<State>[] } {
-  for (const next = samplesOf(seed); ; ) {
+  for (const next = samplesOf(seed); ;) {
     const sample = next();
     const graph = interpret(sample.algorithm);
     if (graph && graph.filter(({ isInitial }) => !isInitial).length >= MIN_STATES) return { ...sample, graph };

@@ -7,9 +7,7 @@ export type Table = { readonly [key: string]: Value };
 
 /** An argument of a macro keeps the scope of its call, and is evaluated at each use. So no binder captures it. */
 export type Meaning =
-  | { value: Value }
-  | { argument: Expression; scope: Scope }
-  | { operator: (values: Value[]) => Value };
+  { value: Value } | { argument: Expression; scope: Scope } | { operator: (values: Value[]) => Value };
 
 /** The names that hide variables. */
 export type Scope = Readonly<Record<string, Meaning>>;

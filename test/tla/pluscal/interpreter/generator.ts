@@ -337,7 +337,7 @@ class Generator {
 
   #block(place: Place, depth: number): Statement[] {
     const block: Statement[] = [];
-    for (const length = 1 + this.random(2); block.length < length; ) {
+    for (const length = 1 + this.random(2); block.length < length;) {
       const added = this.#statements(place, depth);
       if (place.isAtomic && hasRepeats(assignedIn([...block, ...added], this.#macros))) continue;
       if (!place.isAtomic && added[0] !== undefined && this.random(4) === 0) added[0].label ??= this.#label();

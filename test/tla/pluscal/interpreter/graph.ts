@@ -33,7 +33,7 @@ export function explore<S>(
 /** Numbers the classes of bisimilar nodes, by refining the partition that their views give. */
 export function bisimulationClasses<S>(views: ReadonlyMap<Node<S>, string>): Map<Node<S>, number> {
   let classes = new Map<Node<S>, number>();
-  for (let count = 0; ; ) {
+  for (let count = 0; ;) {
     const numbers = new Map<string, number>();
     const refined = new Map<Node<S>, number>();
     for (const [node, view] of views) {
