@@ -101,7 +101,7 @@ describe.skipIf(isMissing("queue"))("a search on a cluster", () => {
   it("has exact counts if workers are killed and paused at random", async (context) => {
     const site = new Site(context, queue.url);
     const fault = fc.record({ worker: fc.nat(2), delay: fc.nat(80), pause: fc.constantFrom(0, 0, 700, 3000) });
-    const faults = await fc.sample(fault, { seed: 3, numRuns: 6, plugins: [fc.unbiased()] });
+    const faults = await fc.sample(fc.noBias(fault), { seed: 3, numRuns: 6 });
     const levelOf = (at: number): number => 3 + 5 * at;
     site.closeGates(...faults.map((_, at) => levelOf(at)));
     const workers = [site.worker(), site.worker(), site.worker()];
