@@ -17,6 +17,7 @@ const groups = [
   { title: "Exercises", folder: "docs/teaching/labs" },
   { title: "More algorithms", folder: "specs" },
   { title: "Algorithms with traitors", folder: "specs/byzantine" },
+  { title: "Algorithms with time", folder: "specs/time" },
   { title: "Algorithms without bounds", folder: "specs/proofs" },
   { title: "Algorithms with one fault", folder: "specs/broken" },
   { title: "Bugs of real systems", folder: "specs/bugs" },

@@ -21,7 +21,8 @@ needs("library");
 const specs = [...specsIn("specs"), ...specsIn("examples")].flatMap((file) => {
   const { model, models } = compileSpec(file);
   const first = models[0] === undefined ? model : compileSpec(file, models[0]).model;
-  return first === undefined ? [] : [{ file, model: first }];
+  // A test of a program refuses a timed spec.
+  return first === undefined || first.time ? [] : [{ file, model: first }];
 });
 
 /** Returns a random walk as complete lines. It uses the descriptions of traces, and not `Calls`. */

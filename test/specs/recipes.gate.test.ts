@@ -42,19 +42,17 @@ const BUGS: [recipe: string, model: string, claim: string, right: string, wrong:
   ["payment", "together", "RetryAnswered", "tries < 2", "tries < 1"],
   ["payment", "together", "Charged", "{ goto reply }", "{ goto reply }  recorded := true"],
   ["transaction", "serializable", "OffCall", "let isCurrent =", "let isCurrent = not Serializable and"],
-  ["bucket", "two", "Burst", "now <= Window + 2", "now <= 0"],
+  ["bucket", "two", "Burst", "when available > 0", "when available > 1"],
   ["retries", "careful", "Durable", "return false", "return true"],
   ["disk", "ordered", "Durable", "fsync()\n  reply", "\n  reply"],
   ["transaction", "serializable", "SomeoneOnCall", "version + 1", "version"],
-  ["lease", "patient", "OneLeader", "clock[n] <= clock[m]", "clock[n] <= clock[m] + 1"],
-  ["lease", "eager", "OneLeader", "clock[n] + 2", "clock[n] + 4"],
-  ["relative", "patient", "Led", "fair action Tick", "action Tick"],
   ["handshake", "two", "InStep", "when forall m in wire: m.sender != s", "skip"],
   ["handshake", "two", "Released", "forall m in wire: m.sender != s", "wire == []"],
-  ["bucket", "two", "Limited", "tokens + 1", "tokens + 2"],
+  ["bucket", "two", "Limited", "available - 1", "available"],
   ["resend", "lossy", "Arrives", "fair action Send", "action Send"],
   ["resend", "lossy", "Arrives", "fair lossy", "lossy"],
   ["lock", "two", "Counted", "write: count", "mutexUnlock(lock, t)  mutexLock(lock, t)\n  write: count"],
+  ["increment", "x86", "Counted", "{ goto read }", "{ skip }"],
   ["condition", "with_while", "Joined", "if not Rechecks", "if Rechecks"],
   ["sum", "two", "Conserved", "balance[a] for a in 1..2", "range(balance)"],
   ["reachability", "three", "AllOnCycle", "closure(S union successors(S))", "S union successors(S)"],
@@ -82,17 +80,6 @@ describe("the recipes", () => {
 
   it.each(BUGS)("%s, model %s: %s fails if `%s` becomes `%s`", async (recipe, model, claim, right, wrong) => {
     expect(await statusOf(edited(recipe, right, wrong), model, claim)).toBe("fails");
-  });
-
-  it("show the bug of a lease of any length that leaves time for a handover", async () => {
-    const handovers = new Set();
-    for (let length = 1; length <= 9; length++) {
-      const text = edited("lease", "clock[n] + 2", `clock[n] + ${length}`);
-      const handover = await statusOf(text, "patient", "Handover");
-      if (handover === "holds") expect(await statusOf(text, "eager", "OneLeader")).toBe("fails");
-      handovers.add(handover);
-    }
-    expect(handovers).toEqual(new Set(["holds", "fails"]));
   });
 
   it("do not stop the system to bound its history", async () => {

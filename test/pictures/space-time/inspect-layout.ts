@@ -34,8 +34,10 @@ function findOverlaps(labels: readonly PlacedLabel[]): string[] {
   );
 }
 
-export function findFlaws({ causality }: Story, layout: Layout): string[] {
-  const labels = [...layout.events, ...layout.tags, ...layout.arrows.map(({ label }) => label)];
+export function findFlaws({ causality, merged = [] }: Story, layout: Layout): string[] {
+  // Consecutive ticks share one row and one event.
+  const events = layout.events.filter((_, at) => !merged[at + 1]);
+  const labels = [...events, ...layout.tags, ...layout.arrows.map(({ label }) => label)];
   const headers = layout.columns
     .flatMap(({ name, slant, label }) => (slant === 0 ? [name, label] : []))
     .filter(({ box }) => box.width > 0);
@@ -45,7 +47,7 @@ export function findFlaws({ causality }: Story, layout: Layout): string[] {
   const flaws = [...findOverlaps(labels), ...findOverlaps(headers)];
   if (labels.some(({ box }) => isOutside(box, layout.height))) flaws.push("a label is cut");
   if (headers.some(({ box }) => isOutside(box, layout.headerHeight))) flaws.push("a header is cut");
-  for (const { top, y, bottom, text, number } of layout.rows) {
+  for (const { top, y, bottom, text, number } of layout.rows.filter((_, row) => !merged[row])) {
     const isInside = y - 8.5 >= top && y - 8.5 + text.height <= bottom;
     if (!isInside || layout.sentencesX + text.width > layout.width) flaws.push(`row ${number} is cut`);
   }

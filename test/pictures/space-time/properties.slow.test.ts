@@ -8,8 +8,11 @@ import { createStepper } from "../../../src/index.js";
 import { type Layout, layOut, type Story } from "../../../src/pictures/space-time/layout.js";
 import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
 import { accessesOf, namePlace, valueAt, valuesAround } from "../../../src/report/steps/places.js";
+import { isMerged, nowOf } from "../../../src/report/steps/ticks.js";
 import { entriesOf } from "../../../src/report/untyped-values.js";
 import { formatDatum, inLanguage } from "../../../src/report/values.js";
+import { hasInstants } from "../../../src/steps/time/instants.js";
+import type { Type } from "../../../src/typed/ir/ir.js";
 import { successorsOf } from "../../support/spec.js";
 import { compileWith, TRACED_SPECS, tracesOf } from "../../support/spec-traces.js";
 import { findFlaws, squeeze, textOfRow } from "./inspect-layout.js";
@@ -29,8 +32,10 @@ const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) ==
 function compareStates({ variables, states, loop }: Trace, row: number) {
   const [before, after] = [present(states[row - 1]), present(states[row] ?? states[loop?.start ?? -1])];
   const [changed, unchanged]: [string[], string[]] = [[], []];
-  for (const [slot, { name, role, scope, isLocal, procedure, processes, isStack }] of variables.entries()) {
+  for (const [slot, { name, type, role, scope, isLocal, procedure, processes, isStack }] of variables.entries()) {
     if (role !== "variable" || scope || isLocal || procedure || processes || isStack) continue;
+    // A loop returns to its start with later instants.
+    if (row === states.length && type && hasInstants(type as Type)) continue;
     (isSame(before.values[slot], after.values[slot]) ? unchanged : changed).push(name);
   }
   return { changed, unchanged };
@@ -39,8 +44,14 @@ function compareStates({ variables, states, loop }: Trace, row: number) {
 function expectWholeRows(trace: Trace, story: Story, layout: Layout): void {
   const steps = [...trace.states.slice(1).map(({ step }) => present(step)), ...[trace.loop?.back ?? []].flat()];
   expect(layout.rows, "a row for each step").toHaveLength(steps.length + 1);
-  for (const [event, { kind, says, process, name }] of steps.entries()) {
+  for (const [event, { kind, says, process, name, isTick }] of steps.entries()) {
     const text = textOfRow(layout, event + 1);
+    if (isTick) {
+      const ending = `:now=${nowOf(present(trace.states[event])) + 1}`;
+      if (isMerged(trace, event + 1)) expect(text, "a tick before another one").toBe("");
+      else expect(squeeze(text), "the time").toContain(ending);
+      continue;
+    }
     const facts = present(story.facts?.[event]);
     const loss = kind === "lose" && trace.states.some(({ step }) => step?.says) ? "is lost on its way to" : undefined;
     expect(squeeze(text), "the sentence").toContain(squeeze(says ?? loss ?? process?.name ?? name));
@@ -170,8 +181,9 @@ describe.each(TRACED_SPECS)("the diagrams of %s", (file) => {
     it("keep their races beside the message of an unrelated process", async () => {
       let extended: Outline | undefined;
       for (const { trace, model } of await tracesOf(file)) {
-        // Weak memory refuses channels, and one more process renames the hidden variables of split steps.
-        if (model.memory !== undefined) continue;
+        // Weak memory refuses channels, and one more process renames the hidden variables of split steps and
+        // of `within`.
+        if (model.memory !== undefined || trace.variables.some(({ name }) => name.startsWith("waited#"))) continue;
         const races = listRaces(storyOf({ ...trace, loop: undefined }, model, {}));
         if (races.length === 0) continue;
         extended ??= present(compileWith(file, model, STRANGER));

@@ -87,7 +87,7 @@ describe.each(TRACED_SPECS)("%s", (file) => {
     for (const { model, trace: whole } of await tracesOf(file)) {
       const trace = { ...whole, loop: undefined };
       const { columns, events } = causality(trace, model);
-      const taken = events.filter(({ isLoss }) => !isLoss);
+      const taken = events.filter(({ isLoss, state }) => !isLoss && !trace.states[state]?.step?.isTick);
       const expected = taken.map(({ column }) => columns[column]);
       const lines = formatTrace(trace, { lanes: true, full: true }).split("\n");
       const lanes = [...present(lines.find((line) => /^ +0 /.test(line))).matchAll(/│/g)].map(({ index }) => index);

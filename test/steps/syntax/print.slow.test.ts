@@ -13,8 +13,8 @@ import { Grower } from "./trees.js";
 
 /** Everything that the repository has, and a spec of every construct. */
 const corpus = [
-  ...["specs", "specs/broken", "specs/bugs", "specs/byzantine", "specs/conformance", "examples"].flatMap((folder) =>
-    stepsIn(join(root, folder)),
+  ...["specs", "specs/broken", "specs/bugs", "specs/byzantine", "specs/conformance", "specs/time", "examples"].flatMap(
+    (folder) => stepsIn(join(root, folder)),
   ),
   ...stepsIn(import.meta.dirname),
 ];

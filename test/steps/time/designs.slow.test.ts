@@ -9,7 +9,7 @@ import { design, failing } from "./support.js";
 describe("a timed design", () => {
   it.each([
     ["breaker", "right", 60, true],
-    ["bucket", "right", 162, false],
+    ["bucket", "two", 162, false],
     ["fischer", "right", 103, true],
     ["generals", "right", 9351, true],
     ["heartbeat", "right", 133, true],

@@ -1,4 +1,6 @@
+import { existsSync } from "node:fs";
 import { check } from "../../../src/agenda/check.js";
+import { present } from "../../../src/base/present.js";
 import type { InternalOptions } from "../../../src/check/options.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { compile, type ProofCompileOptions } from "../../../src/steps/compile.js";
@@ -6,7 +8,12 @@ import { textOf } from "../../support/models.js";
 import { modelOf } from "../../support/spec.js";
 
 export const trap = (name: string): string => textOf(`test/steps/time/traps/${name}.steps`);
-export const design = (name: string): string => textOf(`test/steps/time/designs/${name}.steps`);
+
+/** Returns a design of the tests, or else the shipped spec of that name. */
+export function design(name: string): string {
+  const paths = ["test/steps/time/designs", "specs/time", "specs/recipes"].map((folder) => `${folder}/${name}.steps`);
+  return textOf(present(paths.find((path) => existsSync(path))));
+}
 
 /** Checks the first model of a spec. */
 export function checked(text: string, options: InternalOptions = {}): Promise<CheckResult> {
