@@ -33,8 +33,8 @@ import type { Row, Task } from "./task.js";
 
 const RENUMBERING = "renumbering";
 const EVENTS = "the search by events";
-const RARITY = "the search by rarity";
-const LADDER = "the ladder of bounds";
+const RARITY = "the guided search";
+const LADDER = "the searches within bounds";
 
 /** The tasks that the check also needs after their turns. */
 interface Lasting {
@@ -49,7 +49,7 @@ function listTasks(agenda: Agenda, attempts: Attempts, { first, runs, rarity, lo
     { name: "the first search", task: first, role: "first" },
     { name: "watching what grows", task: watchGrowth(agenda, runs), role: "watching" },
     { name: RUNS, task: runs, role: "finding" },
-    { name: "calm runs", task: runs.calmRuns, role: "finding" },
+    { name: "random runs with few timeouts", task: runs.calmRuns, role: "finding" },
     { name: RARITY, task: rarity, role: "finding" },
     { name: HANGS, task: seekHangs(agenda), role: "finding" },
     { name: EVENTS, task: searchByEvents(agenda), role: "finding" },

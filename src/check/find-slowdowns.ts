@@ -22,7 +22,7 @@ export function reportLosses<S>(check: PreparedCheck<S>, plan: SearchPlan<S>, st
   const messages = {
     symmetry: unreduced !== DISABLED && `symmetry reduction of ${types?.join(", ")} is off, ${unreduced}`,
     memoisation: plan.isUnmemoised && "the search starts again without memoisation, because a kept result was wrong",
-    lowering: plan.notLowered && `the search starts again without lowered code, because ${plan.notLowered}`,
+    lowering: plan.notLowered && `the search starts again without compiled code, because ${plan.notLowered}`,
     workers: workers < wantedWorkers && `the memory has room for only ${workers} of ${wantedWorkers} workers`,
   };
   for (const [name, message] of Object.entries(messages)) if (message) slowdowns.announce({ name, message });

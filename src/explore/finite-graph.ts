@@ -47,7 +47,7 @@ function describeVariant({ channels, variables }: StampVariant, growing: readonl
   return [
     numbers.length > 0 &&
       `The values of ${joinCode(numbers)} are renumbered: only their order and small gaps are real.`,
-    channels.length > 0 && `In ${joinCode(channels)}, one message stands for its repeats.`,
+    channels.length > 0 && `In ${joinCode(channels)}, one message stands for all its copies.`,
     "That can add steps and failures.",
   ]
     .filter(Boolean)

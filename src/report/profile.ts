@@ -27,7 +27,7 @@ export function formatProfile(profile: TimedProfile, style: Style): string {
     [style.strong("Profile"), ...formatTable(formatPhaseRows(profile), [1])],
     formatWorkerTable(profile.workers),
     formatStepTable(profile.steps),
-    profile.notLowered === undefined ? [] : [`The model was not lowered, because ${sanitize(profile.notLowered)}.`],
+    profile.notLowered === undefined ? [] : [`The model was not compiled, because ${sanitize(profile.notLowered)}.`],
     [style.faint(NOTES[profile.engine])],
   ];
   return `\n${joinBlocks(blocks)}`;
@@ -41,8 +41,8 @@ function formatPhaseRows(profile: TimedProfile): readonly string[][] {
     [start, "starting the program"],
     [compile, "parsing and type checking"],
     [prepare - before - lowering, "preparing the search"],
-    ...ifSpent(before, "searching before the model was lowered"),
-    ...ifSpent(lowering, "lowering the model"),
+    ...ifSpent(before, "searching before the model was compiled"),
+    ...ifSpent(lowering, "compiling the model"),
     [search, code ? `searching with ${code} code` : "searching"],
     [behaviours, "checking temporal claims"],
     [conclude, "building verdicts, traces and findings"],

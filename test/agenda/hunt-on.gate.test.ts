@@ -57,7 +57,7 @@ describe.each(Object.entries(FAULTY))("with `continue`, in %s", (_, faulty) => {
     const taken = result.hunt?.actions.flatMap(({ name, steps }) => (steps > 0 ? name : []));
     expect(taken).toEqual(expect.arrayContaining(["Pop", "Split"]));
     const failed = [...result.faults, ...result.claims.filter(({ status }) => status === "fails")];
-    expect(new Set(failed.map(({ finder }) => finder))).toEqual(new Set(["the search by rarity"]));
+    expect(new Set(failed.map(({ finder }) => finder))).toEqual(new Set(["a guided search"]));
   });
 
   test("each kind of code drops the same branches", async () => {

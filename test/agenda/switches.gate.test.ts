@@ -41,7 +41,7 @@ async function finderOfCheck(): Promise<string | undefined> {
 it.each([
   ["random-runs", "a random run"],
   ["calm-runs", "a random run"],
-  ["rarity", "the search by rarity"],
+  ["rarity", "a guided search"],
   ["events", "a run of the search by events"],
   ["ladder", "a run within bounds"],
 ])("without the other searches, %s has the find", async (search, finder) => {
@@ -67,7 +67,7 @@ it.each([
 it("`all` leaves out no search for bugs", async () => {
   vi.stubEnv("EVERYSTEP_OFF", "all");
   const { claims } = await check(modelOf(`${POST}  invariant Few: got < 5`), { hunt: true });
-  expect(claims[1]?.finder).toBe("the search by rarity");
+  expect(claims[1]?.finder).toBe("a guided search");
 });
 
 it.each([

@@ -68,7 +68,7 @@ action Serve { when served < drawn  served += 1 }
   it("merges the repeats in mailboxes, also in a projection", () => {
     const file = join(root, "specs/alternating_bit.steps");
     const { stdout, stderr } = everystep(["graph", file, "-f", "json"]);
-    expect([JSON.parse(stdout).nodes.length, stderr]).toEqual([64, expect.stringContaining("stands for its repeats")]);
+    expect([JSON.parse(stdout).nodes.length, stderr]).toEqual([64, expect.stringContaining("for all its copies")]);
     expect(JSON.parse(everystep(["graph", file, "-f", "json", "--by", "bit"]).stdout).states).toBe(64);
   });
 

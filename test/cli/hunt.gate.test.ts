@@ -66,7 +66,7 @@ describe("check --hunt", () => {
     const [one, other] = [first, second].map((each) => ({ ...JSON.parse(each?.stdout ?? ""), seconds: 0 }));
     expect(first?.status).toBe(1);
     expect(one).toMatchObject({ status: "fails", isHunt: true, counts: { states: 0 } });
-    expect(one.claims[1]).toMatchObject({ name: "Agreement", finder: "the search by rarity" });
+    expect(one.claims[1]).toMatchObject({ name: "Agreement", finder: "a guided search" });
     expect(other).toEqual(one);
     expect(violations("check", one)).toEqual([]);
   });
@@ -103,7 +103,7 @@ Claims
   ? undecided: no deadlock, Never
 
 ${verdict}The hunt took TIME, with --seed 0.
-It took N, and its longest run had N. The last new situation came after N.
+It took N, and its longest run had N. An action last met new values after N.
 Next: Check the model without \`--hunt\`. Only that gives a verdict.
 `);
     expect(status).toBe(3);

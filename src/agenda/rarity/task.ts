@@ -11,7 +11,7 @@ import type { Task, Turn } from "../task.js";
 import { SHARES, TURN } from "../work.js";
 import { RaritySearch } from "./rarity-search.js";
 
-const FINDER = "the search by rarity";
+const FINDER = "a guided search";
 
 /** Searches by rarity beside the first search, or after it if that has a limit on states. */
 export class RarityTask implements Task {

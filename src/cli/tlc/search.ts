@@ -207,7 +207,7 @@ function printEngine({ out, model, flags }: Job, { engine, remarks }: CheckResul
   }
   for (const note of listRemarks("note", { remarks }))
     if (note.code === "search slowed") out.line(formatSlowdown(note, model.source, plain));
-  out.line(`Searched by ${name}${engine.isLowered ? ", with the model lowered" : ""}.`);
+  out.line(`Searched by ${name}${engine.isLowered ? ", with the model compiled" : ""}.`);
 }
 
 /** Prints the progress, and the end of each phase when it happens. A search that starts again repeats none. */

@@ -11,7 +11,7 @@ import type { CheckResult } from "../../../src/engine/result.js";
 import { Ground } from "../../../src/search/rarity/ground.js";
 import { inputOf, listFailures, moduleOf } from "./support.js";
 
-const FINDER = "the search by rarity";
+const FINDER = "a guided search";
 
 afterEach(() => vi.restoreAllMocks());
 

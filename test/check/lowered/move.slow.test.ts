@@ -189,8 +189,8 @@ describe("a search", () => {
   });
 
   test.each([
-    [[3.2, 0.8], "the lowered search was not faster"],
-    [[5, 2, 1], "the lowered search was not faster"],
+    [[3.2, 0.8], "the compiled search was not faster"],
+    [[5, 2, 1], "the compiled search was not faster"],
     [[5, 2, 1.9, 0.1], undefined],
     [[7, 0.1], undefined],
   ])("is measured again while the evaluator catches up, at the costs %j", async (costs, reason) => {
