@@ -13,6 +13,7 @@ import { present } from "../../src/base/present.js";
 import type { Outline, ProcessOutline } from "../../src/engine/outline.js";
 import { engineOf, storedEngineOf } from "../../src/explore/engine-of.js";
 import { type FiniteGraph, finiteGraphOf } from "../../src/explore/finite-graph.js";
+import { groupingOf } from "../../src/explore/graph-grouping.js";
 import { stateGraph } from "../../src/explore/state-graph.js";
 import { layoutBriefly } from "../../src/pictures/graph-brief.js";
 import { layoutDots, MAX_LABELLED } from "../../src/pictures/graph-dots.js";
@@ -130,7 +131,8 @@ export async function projections(spec: SpecInput): Promise<readonly Projection[
     ({ kind, linearizable }) => (kind === "invariant" && !linearizable) || kind === "reachable",
   );
   const variables = storedEngineOf(model).variables.filter(
-    ({ role, scope }) => role === "variable" && scope === undefined,
+    ({ role, scope, name }) =>
+      role === "variable" && scope === undefined && !(model.time && "diagnostics" in groupingOf(model, [name])),
   );
   return [
     { title: "nothing", by: [] },

@@ -68,7 +68,7 @@ function listTasks(agenda: Agenda, attempts: Attempts, { first, runs, rarity, lo
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
 export async function check(model: Outline, wanted: InternalOptions = {}): Promise<CheckResult> {
-  const tell = (result: CheckResult): CheckResult => (model.time ? checkInRealTime(result, model) : result);
+  const tell = (result: CheckResult): CheckResult => checkInRealTime(result, model);
   const onProvisional: InternalOptions["onProvisional"] =
     wanted.onProvisional && ((result, seconds) => wanted.onProvisional?.(tell(result), seconds));
   const given = { ...wanted, onProvisional };

@@ -25,6 +25,7 @@ import type { Search, SearchOptions } from "./search.js";
 import { searchedClaims, selectClaims } from "./select-claims.js";
 import { reductionOf } from "./symmetry-reduction.js";
 import { refinementChecks } from "./temporal/refinement.js";
+import { checkInRealTime } from "./time/real-time.js";
 
 /* A check whose searches run in other processes. This one follows their manifests, and then finds the traces. */
 
@@ -66,7 +67,7 @@ export async function checkOnCluster(
   const clock = startClock(options);
   const searched = await checkClaims(model, options);
   const doubted = await examineVerdicts(searched, model, options, clock);
-  return decideAfterDeadlock(doubted, model, options, clock);
+  return checkInRealTime(await decideAfterDeadlock(doubted, model, options, clock), model);
 }
 
 /** Returns the code that `checkOnCluster` has for a search. */

@@ -68,6 +68,8 @@ export interface Engine<S> {
    * instants. Its `system` identifies those that this one stores alike. Each `stateOf` takes the values of both.
    */
   withRealNow?(): Engine<S>;
+  /** Defined with `withRealNow`. Like `values`, but each instant is a text: `now + 2`, `now - 7 or earlier`. */
+  agesOf?(state: S): readonly Datum[];
   /** Defined if the states of `system` are the representatives of this symmetry. */
   readonly reducedBy?: Symmetry<S> | undefined;
   readonly counters: Counters;

@@ -38,7 +38,7 @@ export function nodeLabel(grouping: Grouping, state: unknown): readonly string[]
 function formatNode({ model, by, queries }: Grouping, state: unknown): readonly string[] {
   if (by.length === 0) {
     const engine = storedEngineOf(model);
-    const values = engine.values(state);
+    const values = engine.agesOf?.(state) ?? engine.values(state);
     const trace = { variables: engine.variables, states: [{ step: undefined, values, shows: [] }] };
     return formatStateLines(trace, values).map(({ text }) => text);
   }

@@ -34,7 +34,8 @@ export async function buildInterpretedGraph(
       if (next === undefined) continue;
       const whole = [formatStep(asLabelStep(step)) + formatChoices(step), ...formatHiddenAccesses(step)].join(", ");
       const to = present(nodeOf[traversal.add(next, 0, id)]);
-      if (by.length === 0) builder.connect(from, to, { kind: whole, name: whole }, sentenceOf(step));
+      // The values in a step of a timed spec would be ages.
+      if (by.length === 0 && !model.time) builder.connect(from, to, { kind: whole, name: whole }, sentenceOf(step));
       else builder.connect(from, to, stepName(step, engine));
       for (const [index, claim] of stepInvariants.entries())
         if (system.stepInvariant(index, state, next) === false)

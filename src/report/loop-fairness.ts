@@ -152,6 +152,7 @@ export function describeCause(actor: IdleActor, { back }: Pick<Loop, "back">, is
       return `can only take steps that change nothing${effects === "" ? "" : ` (${example})`}`;
     }
     case "interrupted":
+      if (step.isTick) return `${enabled}, but time may pass only in the states in which nothing ages`;
       return `${enabled} but not in state ${state}, so weak fairness does not force ${it}`;
     case "unfair":
       return `${enabled}, but the spec has no fairness for ${isPlural ? "these steps" : "this step"}`;

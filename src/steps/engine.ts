@@ -1,5 +1,6 @@
 import { present } from "../base/present.js";
 import { isInside, type Span } from "../base/source.js";
+import { hasArm } from "../engine/arms.js";
 import type { Engine, Symmetry } from "../engine/engine.js";
 import type { TraceVariable } from "../engine/result.js";
 import { callsOf } from "../typed/interpreter/calls.js";
@@ -94,7 +95,10 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     symmetry: (selected = claims, labellingLimit) => symmetryOf(program, selected, labellingLimit),
     counters: { tried: system.tried, arms: system.arms, ...system.siteCounters },
     mayCap: () => asWritten(model).constraints.length > 0 && !readsConstrained(asWritten(model)),
-    gaps: () => model.misreadings ?? [],
+    gaps: (taken) => [
+      ...(model.misreadings ?? []),
+      ...(model.arms ?? []).flatMap(({ gap }, arm) => (gap && hasArm(taken, arm) ? gap : [])),
+    ],
     fullMailboxes: (arms) => listFullMailboxes(model, arms),
     identity: () => identityOf(program),
     formerIdentity: () => formerIdentityOf(program),

@@ -122,8 +122,17 @@ export function coverageOf<S>(engine: Engine<S>, search: SearchResult<S>, claim?
   };
 }
 
+/** No tick passes while a step is due, even if that step can only fail. */
+const STOPPED_TIME: Gap = {
+  code: "stopped time",
+  reason: "a step has failed, which can stop time",
+  repair: "Mend that step first.",
+};
+
 export function gapsOfSearch<S>(engine: Engine<S>, search: SearchResult<S>): readonly Gap[] {
-  const gaps = engine.gaps?.((search.evaluations ?? engine.counters).arms ?? []) ?? [];
+  const gaps = [...(engine.gaps?.((search.evaluations ?? engine.counters).arms ?? []) ?? [])];
+  const hasFailedStep = search.verdicts.faults.some(({ during }) => during.kind === "step");
+  if (hasFailedStep && engine.model.time?.deadlines.length) gaps.push(STOPPED_TIME);
   const view = inexactViewOf(engine.model, search);
   return view === undefined || view.isAccepted ? gaps : [...gaps, view.gap];
 }

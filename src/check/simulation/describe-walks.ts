@@ -5,6 +5,7 @@ import { languageMember } from "../../engine/outline.js";
 import type { ClaimResult, FaultResult, Trace, TraceState } from "../../engine/result.js";
 import type { SimulationResult } from "../../engine/simulation-result.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
+import { findStep } from "../../search/orbit-system.js";
 import type { PathState } from "../../search/path.js";
 import { locationOf, type Verdicts } from "../../search/verdicts.js";
 import { InterpretedWalker, type WalkState } from "../../search/walk/interpreted-walker.js";
@@ -54,7 +55,9 @@ export function* describeWalks<S>(
     const short = described === "unshortened" ? whole : yield* shortenWalk(engine, whole, grace);
     const kept = described === "all" ? whole : short;
     const isTraced = described !== "unshortened" || !hasOnlyErrors(whole);
-    yield* asFound.add(kept, kept === whole ? walk.draws - whole.path.length : 0, isTraced);
+    const omitted = kept === whole ? walk.draws - whole.path.length : 0;
+    const start = omitted > 0 ? yield* trueValuesAfter(omitted, engine, walk, settings) : undefined;
+    yield* asFound.add(kept, omitted, isTraced, start);
     if (short === kept) shortened.addMissing(asFound);
     else yield* shortened.add(short, 0);
     isShortened ||= short !== kept;
@@ -113,9 +116,10 @@ class Failures<S> {
     return { claims, faults: [...this.faults.values()] };
   }
 
-  *add({ path, verdicts, draws }: InterpretedWalker<S>, omitted: number, isTraced = true): TimeSliced<void> {
+  *add(walker: InterpretedWalker<S>, omitted: number, isTraced = true, start?: TraceState["values"]): TimeSliced<void> {
     const { engine, claims, faults } = this;
-    const trace = yield* describe(engine, isTraced ? path : [], omitted);
+    const { path, verdicts, draws } = walker;
+    const trace = yield* describe(engine, isTraced ? path : [], omitted, start);
     for (const [claim, reasons] of explainViolations(engine, verdicts, path)) {
       if (claims.has(claim)) continue;
       claims.set(claim, claimResult(engine.model.claims[claim] ?? "deadlock", { status: "fails", trace, ...reasons }));
@@ -147,12 +151,35 @@ function* replay<S>(engine: Engine<S>, { start, draws, ending, rewind }: WalkSum
   return walker;
 }
 
-function* describe<S>(engine: Engine<S>, path: readonly WalkState<S>[], omitted: number): TimeSliced<Trace> {
+/** Returns the values with a real `now` after the first steps of a walk; undefined if the spec has no time. */
+function* trueValuesAfter<S>(steps: number, engine: Engine<S>, { start }: WalkSummary, settings: WalkSettings) {
+  const real = engine.withRealNow?.();
+  if (real === undefined) return undefined;
+  const walker = InterpretedWalker.of(engine, 2);
+  const walk = new Walk(walker, settings, start);
+  let state: S | undefined;
+  for (let left = steps + 1; left > 0; left--) {
+    walk.advance(1);
+    const wanted = real.stateOf(engine.values(present(walker.path.at(-1)).state));
+    state = present(findStep(real.system, state, (next) => real.system.equals(next, wanted))).state;
+    yield undefined;
+  }
+  return real.values(present(state));
+}
+
+/** `start` replaces the values of the first state. */
+function* describe<S>(
+  engine: Engine<S>,
+  path: readonly WalkState<S>[],
+  omitted: number,
+  start?: TraceState["values"],
+): TimeSliced<Trace> {
   const states: TraceState[] = [];
   for (const [at, state] of path.entries()) {
     states.push(withDraw(engine.system, state.draw, () => traceStateOf(engine, state, path[at - 1], path[at + 1])));
     yield undefined;
   }
+  if (start && states[0]) states[0] = { ...states[0], values: start };
   return {
     ...languageMember(engine.model),
     states,

@@ -34,6 +34,7 @@ import { timedModels } from "../outcome/trace.js";
 type Failures = Pick<CheckResult, "claims" | "faults">;
 
 export function checkInRealTime(result: CheckResult, model: Outline): CheckResult {
+  if (!model.time) return result;
   const replay = new RealTime(model);
   const constraints = result.constraints.map((each) => ({
     ...each,
@@ -190,7 +191,7 @@ class RealTime {
     const states: unknown[] = [];
     const retell = (row: TraceState): TraceState => {
       const taken = row.step && states.length > 0 ? this.#take(states.at(-1), row.step, row.values) : undefined;
-      const state = taken?.next ?? this.#start(row.values);
+      const state = taken?.next ?? (stored.omitted ? real.stateOf(row.values) : this.#start(row.values));
       states.push(state);
       const shows = real.shows(state);
       // The variables of a mapped state follow the lines of the spec.

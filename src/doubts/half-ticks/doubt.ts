@@ -14,8 +14,8 @@ import { faultsOf, hasPassed, listAskedClaims } from "../shared/claims.js";
  * with each duration doubled. A violation there is one in real time, and leaves its claim undecided.
  */
 
-/** The search gets as many states as the first one, and at least these. The interpreter is far slower. */
-const MIN_STATES = { generated: 100_000, reference: 5000 };
+/** The search gets as many states as the first one, and at least these. */
+const MIN_STATES = 100_000;
 
 export const halfTicks: Doubt<Model> = {
   assumptions({ time, channels, tree }, claims) {
@@ -57,7 +57,7 @@ function askForHalfTicks(first: CheckResult, model: Model): readonly Question[] 
     if (time.countsTicks) return leaveOpen(`\`${excerptOf(span, model)}\` counts whole ones`);
     const halved = withHalfTicks(time.original);
     if (halved === undefined) return leaveOpen("the durations are too long");
-    const maxStates = Math.max(first.counts.states, MIN_STATES[first.engine.name]);
+    const maxStates = Math.max(first.counts.states, MIN_STATES);
     const found = await check(halved, claims, { maxStates });
     const asked = found.claims.filter(({ name }) => claims.includes(name));
     const broken = asked.filter((claim) => claim.status === "fails" || faultsOf(claim, found).length > 0);

@@ -29,6 +29,11 @@ const REFUSALS = {
     "an instant cannot be taken from one state into another",
     "compare it with `now` in its own state, as in `(now >= t)'`",
   ],
+  takenCopy: [
+    "E0541",
+    "`taken` needs to know whether this step changes anything, but it may store one old instant in place of another",
+    "store `max(t, now - Limit)` in place of the instant t, or test the effect of the step with a prime",
+  ],
   inSet: [
     "E0542",
     "instants cannot be elements of a set or keys, because old ones would merge",

@@ -2,6 +2,7 @@ import { cached } from "../../base/cached.js";
 import { hasSortedMailboxes } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
+import { isTemporary } from "../../typed/ir/analysis/scopes.js";
 import {
   ALL_INTS,
   type Binder,
@@ -50,6 +51,8 @@ const EXACT_ROUNDS = 3;
 export class Inference {
   readonly floors: Floors;
   readonly arithmetic: Arithmetic;
+  /** The statements that may store an instant that has stopped ageing, if a claim can see whether their step stutters. */
+  readonly copies = new Set<Statement>();
   /** The number of primes and temporal operators around an expression. Each state has another `now`. */
   #depth = 0;
   /** True in a step of which a claim can see whether it changes anything. */
@@ -86,8 +89,7 @@ export class Inference {
   /** Adds an expression whose value is shown, or that a run tests. */
   addQuery({ parameters, value }: Show): void {
     this.#binders(parameters);
-    if (value && leavesOf(this.#of(value)).some(({ kind }) => kind === "distance"))
-      throw new Refusal("ageAsNumber", value);
+    if (value) this.#plain(value);
   }
 
   #steps(): void {
@@ -128,7 +130,8 @@ export class Inference {
           },
           shapeOf(present(this.model.variables[statement.slot]).type),
         );
-        return this.#store(this.#of(statement.value), declared, statement.value);
+        const stored = this.#store(this.#of(statement.value), declared, statement.value);
+        return isTemporary(present(this.model.variables[statement.slot])) || this.#watch(stored, statement);
       }
       case "let":
         return this.#bind(statement.pattern, this.#of(statement.value), statement);
@@ -143,12 +146,21 @@ export class Inference {
         const message = shapeOf(present(this.model.channels[statement.channel]).message);
         if (statement.key) this.#key(statement.key);
         if (statement.kind === "receive") return this.#bind(statement.pattern, message, statement);
-        return this.#store(this.#of(statement.message), message, statement.message);
+        return this.#watch(this.#store(this.#of(statement.message), message, statement.message), statement);
       }
       case "assert":
         return this.#of(statement.condition);
       default:
         return ownExpressions(statement).map((expr) => this.#of(expr));
+    }
+  }
+
+  /** Lets a stored value differ from each older one, so that a change is seen. That needs a bound on its age. */
+  #watch(stored: Shape, statement: Statement): void {
+    for (const leaf of this.#isWatched ? leavesOf(stored) : []) {
+      if (leaf.kind !== "instant") continue;
+      if (leaf.least > -FAR / 2) this.floors.keepAbove(leaf.least - 1, leaf, statement);
+      else this.copies.add(statement);
     }
   }
 
@@ -158,11 +170,9 @@ export class Inference {
       if (mayPass && place.kind === "range" && place.low === -FAR && place.high === FAR) return given;
       if (given.kind === "instant" && place.kind === "range") throw new Refusal("instantAsNumber", at);
       if (given.kind !== place.kind) throw mixed(given, place, at);
-      if (given.kind === "instant" && place.kind === "instant") {
-        this.floors.addStore({ value: given, place: present(Object.keys(place.sources)[0]), span: at.span });
-        if (this.#isWatched && given.least > -FAR / 2) this.floors.keepAbove(given.least - 1, place, at);
-      }
-      return place;
+      if (given.kind !== "instant" || place.kind !== "instant") return place;
+      this.floors.addStore({ value: given, place: present(Object.keys(place.sources)[0]), span: at.span });
+      return { ...place, least: given.least };
     });
   }
 
@@ -383,7 +393,7 @@ export class Inference {
     const plainOf = (type: Type): Shape => this.#withoutInstants(shapeOf(type), "inRecursion", call);
     if (result) this.#withoutInstants(given, "inRecursion", call);
     const values = result ? parameters.map(({ type }) => plainOf(type)) : given;
-    const key = `${call.definition} ${this.#isWatched} ${JSON.stringify(values)}`;
+    const key = `${call.definition} ${JSON.stringify(values)}`;
     if (this.#results.has(key)) return this.#results.get(key);
     for (const [at, each] of parameters.entries()) this.#bind(patternOf(each), values[at], call);
     if (result) this.#results.set(key, plainOf(result));

@@ -35,8 +35,22 @@ export function withClock(engine: InterpretedEngine, makeReal: () => Interpreted
     ...engine,
     stateOf: (values) => engine.stateOf(storedValues(withCountdowns(values, engine.model), engine.model)),
     withRealNow: () => (real ??= shownEngine(makeReal(), stored)),
+    agesOf: (state) => withAgesAsTexts(engine.values(state), engine.model),
   };
   return stored;
+}
+
+function withAgesAsTexts(values: readonly Datum[], { variables, channels }: Model): readonly Datum[] {
+  const describe = (part: Datum, type: Type): Datum | undefined => {
+    if (type.kind === "range" && placeOf(type) && typeof part === "number") {
+      const offset = part === 0 ? "" : ` ${part < 0 ? "-" : "+"} ${Math.abs(part)}`;
+      return { variant: `now${offset}${part === type.low ? " or earlier" : ""}` };
+    }
+    if (!channels.some(({ delay, message }) => delay && message === type)) return undefined;
+    const [message = null, countdown] = (part as { readonly tuple: readonly Datum[] }).tuple;
+    return { tuple: [mapParts(message, present(componentsOf(type)[0]), describe), { variant: `due in ${countdown}` }] };
+  };
+  return values.map((value, slot) => mapParts(value, present(variables[slot]).type, describe));
 }
 
 function shownEngine(real: InterpretedEngine, stored: InterpretedEngine): InterpretedEngine {

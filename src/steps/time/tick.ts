@@ -42,7 +42,7 @@ export function withTick(model: Model, clock: Clock): { model: Model; deadlines:
   const tick: Action = {
     name: TICK,
     doc: undefined,
-    fairness: "strong",
+    fairness: "weak",
     isTick: true,
     parameters: [],
     body,
@@ -64,15 +64,30 @@ export function withTick(model: Model, clock: Clock): { model: Model; deadlines:
   return { model: t.complete({ ...model, actions: [...actions, tick], processes, steppers, claims }), deadlines };
 }
 
+/** Returns the indices of the claims that depend on fairness. */
+export function livenessClaimsOf(model: Model): readonly number[] {
+  const { model: safety, partial } = alwaysInvariants(model, [...model.claims.keys()]);
+  return safety.claims.flatMap(({ kind }, at) =>
+    kind === "property" || kind === "refines" || partial.includes(at) ? at : [],
+  );
+}
+
 /** Limits the properties to the behaviours in which time goes on. Each finite one continues to such a behaviour. */
 function withPremise(model: Model, isDue: Callable, t: Builder): Model["claims"] {
-  const safety = alwaysInvariants(model, [...model.claims.keys()]);
+  const step = { kind: "action", index: model.actions.length, arguments: [] } as const;
+  const passes = (): Expr => {
+    // Only a tick makes a counter due. But an overdue message can be due in every other state, without any tick.
+    if (!model.channels.some(({ delay }) => delay)) return t.not(isDue());
+    const isIdle = t.all([t.not(isDue()), t.not(t.node("enabled", BOOL, { step }))]);
+    return t.join("or", t.node("taken", BOOL, { step }), isIdle);
+  };
+  const liveness = livenessClaimsOf(model);
   return model.claims.map((claim, at) => {
     const right = claim.predicate;
-    if (!right || (safety.model.claims[at]?.kind !== "property" && !safety.partial.includes(at))) return claim;
+    if (!right || !liveness.includes(at)) return claim;
     // An explanation leaves out a part without text.
     const left = t.at({ start: right.span.start, end: right.span.start }, () =>
-      t.node("always", BOOL, { operand: t.node("eventually", BOOL, { operand: t.not(isDue()) }) }),
+      t.node("always", BOOL, { operand: t.node("eventually", BOOL, { operand: passes() }) }),
     );
     return { ...claim, predicate: t.at(right.span, () => t.node("implies", BOOL, { left, right, site: undefined })) };
   });

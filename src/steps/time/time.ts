@@ -10,6 +10,7 @@ import { Builder } from "../memory/terms.js";
 import type { Model } from "../model.js";
 import { declarationSpan, type ResolvedSpec } from "../names/symbols.js";
 import { isTimed } from "../names/time.js";
+import { findFairCopies, withCopiesMarked } from "./copies.js";
 import { Refusal, refusalOf } from "./errors.js";
 import { Inference } from "./infer.js";
 import { clamped, floorOf, hasInstants, hasInstantsAsKeys, instantsIn, placeOf, type Spans } from "./instants.js";
@@ -66,7 +67,8 @@ export function withHalfTicks(original: Model): Model | undefined {
 export function withRealNow(stored: Model): Model {
   const time = present(stored.time);
   const clock = { spans: time.spans, isReal: true };
-  return { ...withTick(withStores(time.original, clock), clock).model, time: { ...time, isReal: true } };
+  const { model } = withTick(withStores(time.original, clock), clock);
+  return { ...withCopiesMarked(model, time.copies), time: { ...time, isReal: true } };
 }
 
 /** Finds what rules out time before the spec is lowered. `every` is present in a proof. */
@@ -98,7 +100,9 @@ function rewrite(original: Model, queries?: Queries): Model {
   const unfair = original.claims.find((_, at) => deadlines.length > 0 && hasAbstractFairness(at, original));
   if (unfair) throw new Refusal("abstractFairness", unfair);
   const { countsTicks } = inference.arithmetic;
-  const stored = { ...withRanges(model, spans), time: { original, deadlines, countsTicks, spans } };
+  const copies = findFairCopies(original, inference.copies);
+  const time = { original, deadlines, countsTicks, spans, copies };
+  const stored = { ...withRanges(withCopiesMarked(model, copies), spans), time };
   return queries?.searched.time?.isReal ? withRealNow(stored) : stored;
 }
 

@@ -4,6 +4,7 @@ import { simulateWithHangs } from "../../../src/check/simulation/simulate-hangs.
 import { withoutInternal } from "../../../src/engine/scopes.js";
 import { completeTrace } from "../../../src/explore/complete-trace.js";
 import { replay } from "../../../src/explore/replay.js";
+import { stateGraph } from "../../../src/explore/state-graph.js";
 import { createStepper } from "../../../src/explore/stepper.js";
 import { tabulate } from "../../../src/explore/tabulate.js";
 import { formatReport } from "../../../src/library-reports.js";
@@ -111,5 +112,24 @@ describe("a trace of a timed spec", () => {
     const { sample } = await simulateWithHangs(modelOf(OLD), { runs: 1, engine: "reference" });
     const ticks = sample?.states.filter(({ step }) => step?.isTick).length;
     expect(sample?.states.at(-1)?.values.slice(0, 3)).toEqual([ticks, -50, 6]);
+  });
+});
+
+describe("the state graph of a timed spec", () => {
+  const model = modelOf(`spec G  var heard: time = now  channel c of time max 1, delay 1
+    action Send { send now to c }  action Hear { receive t from c  heard := t }  reachable Late: now > heard + 1`);
+
+  it("counts each instant from `now`", async () => {
+    const { nodes, edges } = present((await stateGraph(model)).graph);
+    expect(nodes.map(({ label }) => label)).toContainEqual(["heard = now - 2 or earlier", "c = [(now - 1, due in 0)]"]);
+    expect(new Set(edges.flatMap(({ steps, sentences }) => sentences ?? steps))).toEqual(
+      new Set(["Send", "Hear", "Tick"]),
+    );
+  });
+
+  it("groups by an age, but not by an instant", async () => {
+    const groupBy = (text: string) => stateGraph(model, { by: [text], engine: "reference" });
+    expect((await groupBy("heard")).diagnostics.map(({ code }) => code)).toEqual(["E0540"]);
+    expect((await groupBy("min(now - heard, 2)")).graph?.nodes).toHaveLength(3);
   });
 });

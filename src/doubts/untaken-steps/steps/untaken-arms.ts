@@ -55,7 +55,8 @@ export function findUntakenArms(program: Program, taken: Taken): readonly Untake
       for (const [at, inner] of constants.openBlocksOf(statement)) {
         const arm = "marks" in statement ? statement.marks?.[at]?.[0] : undefined;
         const isCrash = statement.kind === "either" && statement.hasCrash && at > 0;
-        if (arm === undefined || hasArm(taken.arms, arm)) visit(inner, isCrash ? crash : owner, crash);
+        if (arm === undefined || hasArm(taken.arms, arm) || arms[arm]?.gap)
+          visit(inner, isCrash ? crash : owner, crash);
         else if (!found.has(arm) && !arms[arm]?.reports && !constants.isBlocked(inner) && !isOff(inner)) {
           const { kind, span } = present(arms[arm]);
           const name = kind === "label" || kind === "crash" ? (routineName(span) ?? owner) : owner;

@@ -1,0 +1,32 @@
+import { expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
+import { simulateWithHangs } from "../../../src/check/simulation/simulate-hangs.js";
+import { formatReport } from "../../../src/library-reports.js";
+import { modelOf } from "../../support/spec.js";
+import { checked } from "./support.js";
+
+it("has true instants in a counterexample whose first steps are omitted", async () => {
+  const text = `spec Long
+    var start: time = now
+    var next: time = now + 1
+    var n: int = 0
+    action Count within 1 { when now >= next  next := now + 1  n += 1 }
+    invariant Few: n < 40100`;
+  const { claims } = await simulateWithHangs(modelOf(text), { runs: 1, steps: 200_000 });
+  const { omitted = 0, states } = present(claims[0]?.trace);
+  const [now, start] = present(states.at(-1)).values;
+  expect(omitted).toBeGreaterThan(0);
+  expect([now, start]).toEqual([omitted + states.length - 1 - 40_100, 0]);
+});
+
+/** Three ages of up to `limit` ticks, each of which can restart. */
+const timers = (limit: number) => `spec Timers
+  var at: 1..3 -> time = [_: now]
+  action Reset(k in 1..3) { when now >= at[k] + ${limit} or now <= at[k] + ${limit}  at[k] := now }
+  invariant Past: at[1] <= now`;
+
+it("gives the half ticks 100,000 states in both engines, and says if they are cut off", async () => {
+  expect(formatReport(await checked(timers(8)))).not.toContain("half ticks");
+  const report = formatReport(await checked(timers(25), { engine: "generated" })).replaceAll(/\s+/g, " ");
+  expect(report).toMatch(/half ticks are not covered, because their search was cut off at 100,\d{3} states/i);
+});

@@ -1,0 +1,106 @@
+import { describe, expect, it } from "vitest";
+import type { InternalOptions } from "../../../src/check/options.js";
+import { formatReport } from "../../../src/library-reports.js";
+import { checked, errorsOf } from "./support.js";
+
+/** Returns the status of the claim `P`. */
+async function verdictOf(text: string, options?: InternalOptions): Promise<string | undefined> {
+  return (await checked(`spec T\n${text}`, options)).claims.find(({ name }) => name === "P")?.status;
+}
+
+describe("time goes on", () => {
+  const BRIEF = `var since: time? = none
+    var late: bool = false
+    fair action Open { when since == none  since := now }
+    fair action Close { when since != none  if now > since { late := true }  since := none }
+    property P: eventually late\n`;
+  /** An overdue message can be received in every other state. */
+  const FLICKER = `var open: bool = true
+    var alarm: time = now + 2
+    channel c of bool, delay 1
+    init { send true to c }
+    action Flip { open := not open }
+    action Hear { when open  receive _ from c }\n`;
+
+  it.each([
+    ["no bound", ""],
+    ["`within`", "var on: bool = false  action Never within 1 { when on  on := false }"],
+    ["`delay`", "channel c of bool, delay 1  action Hear { receive _ from c }"],
+  ])("also if it passes only while nothing ages, in a spec with %s", async (_, more) => {
+    expect(await verdictOf(BRIEF + more)).toBe("fails");
+  });
+
+  it("without advice to make it fair", async () => {
+    expect(formatReport(await checked(`spec T\n${BRIEF}`))).not.toMatch(/for Tick|weak fairness does not force/);
+  });
+
+  it("although a step is due in every other state", async () => {
+    expect(await verdictOf(`${FLICKER}property P: eventually now >= alarm`)).toBe("holds");
+    expect(await verdictOf(`${FLICKER}property P: eventually c == []`)).toBe("fails");
+  });
+
+  it("in a renumbered spec with a `delay`", async () => {
+    const text = `var sent: 0.. = 0
+      var got: 0.. = 0
+      channel c of 0.., delay 2
+      action Send within 1 { when got == sent  sent += 1  send sent to c }
+      action Hear { receive n from c  got := n }
+      property P: always eventually got == sent`;
+    expect(await verdictOf(text, { engine: "generated", maySeekBugs: true })).toBe("holds");
+  });
+
+  it("unless a due step fails, which leaves the claims undecided", async () => {
+    const text = `var start: time = now
+      var n: 0..1 = 0
+      action A within 1 { assert n == 1 }
+      action B { when now > start + 3  n := 1 }\n`;
+    for (const claim of ["property P: eventually n == 1", "invariant P: n == 0"])
+      expect(await verdictOf(text + claim, { continue: true })).toBe("undecided");
+  });
+});
+
+describe("a fair branch that only copies old instants", () => {
+  const HEAD = `var a: time = now - 1
+    var b: time = now - 2
+    var n: 0..1 = 0
+    var odd: bool = false
+    property P: eventually n == 1
+    def Trade { let old = a  a := b  b := old }\n`;
+  const HEAR = "channel c of time max 1, duplicating  init { send now to c }  fair action Hear";
+
+  it.each([
+    "fair action A { either { Trade } or { n := 1 } }",
+    "fair process A { l: either { Trade  goto l } or { n := 1 }  on crash { goto l } }",
+    "action A { Trade }  action B { n := 1 }  fairness weak: A or B",
+    "strongly fair action A { if odd { n := 1 } else { Trade } }  fair action Flip { odd := not odd }",
+    "fair action A { either { a := if odd then b else now } or { n := 1 } }",
+    "var r: {at: time} = {at: now}  fair action A { either { r := r with {at: now} } or { n := 1 } }",
+    `${HEAR} { receive _ from c  Trade }  fair action B { when c == []  n := 1 }`,
+    "channel c of time max 1  init { send now to c }\n" +
+      "fair action A { either { receive t from c  send a to c  a := t } or { n := 1 } }",
+  ])("leaves liveness undecided: %s", async (steps) => {
+    expect(await verdictOf(HEAD + steps)).toBe("undecided");
+  });
+
+  it("does so in compiled code, and decides safety", async () => {
+    const text = `spec T\n${HEAD}fair action A { either { Trade } or { n := 1 } }\nproperty Safe: always n <= 1`;
+    const { claims } = await checked(text, { engine: "generated" });
+    expect(claims.map(({ status }) => status)).toEqual(["holds", "undecided", "holds"]);
+  });
+
+  it.each([
+    ["fair action A { Trade }  fair action B { n := 1 }", "holds"],
+    [`${HEAR} { receive t from c  if n == 0 { a := t  n := 1 } }`, "holds"],
+    ["fair action A { either { Trade  odd := not odd } or { n := 1 } }", "fails"],
+    ["fair action A { either { let old = a  a := max(b, now - 3)  b := max(old, now - 3) } or { n := 1 } }", "fails"],
+  ])("is decided if that cannot matter, or in the form of the hint: %s", async (steps, status) => {
+    expect(await verdictOf(HEAD + steps)).toBe(status);
+  });
+
+  it("is refused if `taken` names its step", () => {
+    const errorsWith = (body: string) =>
+      errorsOf(`spec T\n${HEAD}channel c of time\naction A { ${body} }\nstep invariant S: not taken A`);
+    expect(errorsWith("a := b")).toEqual(["E0541 a := b"]);
+    expect([errorsWith("a := max(b, now - 3)"), errorsWith("receive t from c  a := t")]).toEqual([[], []]);
+  });
+});
