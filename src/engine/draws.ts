@@ -57,6 +57,8 @@ export class Draws implements Draw {
   position = 0;
   round = 0;
   action = ALL_ACTIONS;
+  /** See `Walk.run`. */
+  run = 1;
   /** The engine adds each successor that it finds. */
   successors = 0;
   /** An interpreter sets it before it visits a successor. */

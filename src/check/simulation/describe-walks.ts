@@ -65,7 +65,7 @@ export function* describeWalks<S>(
   const hasSample = described === "all" || ((described === "report" || described === "each") && failing.length === 0);
   const last = hasSample || lastWalk?.draws === 0 ? lastWalk : undefined;
   const isLong = last !== undefined && last.draws - 1 > SAMPLE_STEPS;
-  const shown = isLong ? { start: last.start, rewind: last.rewind, draws: SAMPLE_STEPS + 1, ending: undefined } : last;
+  const shown = isLong ? { ...last, draws: SAMPLE_STEPS + 1, ending: undefined } : last;
   const hasFewRuns = runs <= first.length && first.every(({ draws }) => draws - 1 <= SAMPLE_STEPS);
   const earlierSamples: Trace[] = [];
   for (const walk of described === "each" && hasSample && hasFewRuns ? first.slice(0, -1) : [])
@@ -138,10 +138,10 @@ class Failures<S> {
   }
 }
 
-function* replay<S>(engine: Engine<S>, { start, draws, ending, rewind }: WalkSummary, settings: WalkSettings) {
+function* replay<S>(engine: Engine<S>, { start, draws, ending, rewind, run }: WalkSummary, settings: WalkSettings) {
   rewind?.();
   const walker = InterpretedWalker.of(engine, COUNTEREXAMPLE_STEPS + 1);
-  const walk = new Walk(walker, settings, start);
+  const walk = new Walk(walker, settings, start, run);
   for (let left = ending === undefined ? draws : draws + 1; left > 0; left--) {
     walk.advance(1);
     yield undefined;

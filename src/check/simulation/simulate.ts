@@ -67,6 +67,7 @@ export interface InternalOptions extends SimulateOptions {
   readonly maxWork?: number;
   /** See `WalkSettings`. */
   readonly picksActionFirst?: boolean;
+  readonly isGenerating?: boolean | undefined;
   /** Receives the states of each walk without a violation. The interpreter then takes all walks. */
   readonly onWalk?: ((path: readonly unknown[]) => void) | undefined;
   /** Default `all`. */
@@ -209,6 +210,7 @@ export async function simulateWith<S>(
     maxWalkWork: options.maxWork,
     helpers,
     picksActionFirst: options.picksActionFirst,
+    isGenerating: options.isGenerating,
     transitions: options.onActionCounts && engine.system.transitions.length,
     isEndedByViolation: options.isEndedByViolation ?? (options.runs === undefined && runs === Infinity),
   };

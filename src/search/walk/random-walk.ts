@@ -70,6 +70,8 @@ export interface WalkSettings {
    * with some inside the constraints. Only for TLA+.
    */
   readonly picksActionFirst?: boolean | undefined;
+  /** With `picksActionFirst`: true to check successors in random order, and only until one is inside. */
+  readonly isGenerating?: boolean | undefined;
   /** The number of transitions, if the steps of each are to be counted. */
   readonly transitions?: number | undefined;
 }
@@ -96,6 +98,8 @@ export class Walk implements Cursor, Branches, Stuttering {
   readonly walker: Walker;
   /** The position of its first random number in the sequence of the seed. */
   readonly start: number;
+  /** Its position among the walks of a simulation, from 1. */
+  readonly run: number;
   /** Random numbers drawn so far: one for each state. */
   draws = 0;
   /** The number of initial states from which it has chosen. */
@@ -120,14 +124,17 @@ export class Walk implements Cursor, Branches, Stuttering {
   readonly #policy: Policy<Branches & Stuttering>;
   readonly #calm: CalmRun | undefined;
   readonly #picksActionFirst: boolean;
+  /** Defined if it `isGenerating`. */
+  readonly #order: Random | undefined;
   /** With `picksActionFirst`, the branches to choose from. They are checked already. */
   #checked: number[] | undefined;
   #tries = 0;
 
-  constructor(walker: Walker, settings: WalkSettings, start: number) {
+  constructor(walker: Walker, settings: WalkSettings, start: number, run = 1) {
     const { seed, length, maxWalkWork = Infinity, isMixed, picksActionFirst = false } = settings;
     this.walker = walker;
     this.start = start;
+    this.run = run;
     this.actions = settings.transitions === undefined ? undefined : new ActionCounts(settings.transitions);
     this.#length = Math.max(0, length);
     this.#maxWork = maxWalkWork;
@@ -141,8 +148,10 @@ export class Walk implements Cursor, Branches, Stuttering {
     this.#policy = this.#calm?.policy ?? (settings.prefersChange ? changing(random, policy) : policy);
     this.rewind = walker.save?.();
     this.#picksActionFirst = picksActionFirst;
+    this.#order = settings.isGenerating ? new Random(keyAt(seed, start)) : undefined;
     this.#seed = seed;
     walker.draws.start = start;
+    walker.draws.run = run;
     walker.draws.filter = undefined;
     walker.restart();
   }
@@ -247,7 +256,9 @@ export class Walk implements Cursor, Branches, Stuttering {
     const inside: number[] = [];
     const { draws } = walker;
     for (let branches = first, redraws = 0; ;) {
-      for (let branch = 0; branch < branches; branch++) {
+      const order = this.#order?.permutation(branches);
+      for (let at = 0; at < branches && !(order && inside.length > 0); at++) {
+        const branch = order?.[at] ?? at;
         if (this.#check(branch)) inside.push(branch);
         if (walker.violations.length > 0) return [branch];
       }
@@ -288,6 +299,17 @@ export class Random {
 
   chance(probability: number): boolean {
     return this.below(2 ** 30) < probability * 2 ** 30;
+  }
+
+  /** Returns 0..length-1 in random order: the inside-out shuffle of Fisher and Yates. */
+  permutation(length: number): readonly number[] {
+    const order: number[] = [];
+    for (let at = 0; at < length; at++) {
+      const other = this.below(at + 1);
+      order.push(order[other] ?? at);
+      order[other] = at;
+    }
+    return order;
   }
 
   /** Returns an integer in 0..bound-1; `bound` is in 1..2^32. */

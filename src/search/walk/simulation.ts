@@ -38,7 +38,7 @@ export interface SimulationSettings extends WalkSettings {
 /** A `CompiledWalker`, or a `TieredWalker`. */
 export type FastWalker = Walker & Pick<CompiledWalker, "code" | "recoverFrom" | "wordsOf" | "wordsOfNode">;
 
-export type WalkSummary = Pick<Walk, "start" | "draws" | "ending"> & Partial<Pick<Walk, "rewind" | "initial">>;
+export type WalkSummary = Pick<Walk, "start" | "draws" | "ending"> & Partial<Pick<Walk, "rewind" | "initial" | "run">>;
 
 export interface SimulationProgress {
   /** The states of all walks, with the current one. */
@@ -148,6 +148,7 @@ export class Simulation {
       calmShare,
       prefersChange,
       picksActionFirst,
+      isGenerating: this.#settings.isGenerating,
       transitions: this.#settings.transitions,
     });
     if (!this.#ahead.team.isReady) return undefined;
@@ -170,7 +171,7 @@ export class Simulation {
         continue;
       }
       if (logged !== undefined) this.#known.add(logged.violations);
-      this.#walk ??= new Walk(this.#compiled ?? this.#interpreted, this.#settings, this.#position);
+      this.#walk ??= new Walk(this.#compiled ?? this.#interpreted, this.#settings, this.#position, this.runs + 1);
       left = this.#continue(this.#walk, left);
     }
     return left;
@@ -188,7 +189,7 @@ export class Simulation {
         this.#compiled = undefined;
         this.#settings.onInterpreted?.(error);
       }
-      this.#walk = new Walk(this.#interpreted, this.#settings, walk.start);
+      this.#walk = new Walk(this.#interpreted, this.#settings, walk.start, walk.run);
       return 0;
     }
     if (walk.ending === undefined) return left;

@@ -1,7 +1,7 @@
 import { cached } from "../../base/cached.js";
 import type { Warning } from "../../base/warning.js";
 import type { Datum } from "../../engine/datum.js";
-import { finishHash, mix } from "../../engine/draws.js";
+import { type Draws, finishHash, mix } from "../../engine/draws.js";
 import type { Slowdown } from "../../engine/note.js";
 import { SearchCounters } from "../../engine/search-counters.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
@@ -26,6 +26,7 @@ import {
 import type { Machine } from "./machine.js";
 import { describeAction, describeSpec, REVISION, UNKNOWN_ACTION } from "./reflection.js";
 import type { State } from "./state.js";
+import { actionOf } from "./tlc-actions.js";
 
 /*
  * Output, registers and random numbers. Only assumptions, the search and postconditions print and write registers.
@@ -84,6 +85,8 @@ export class Effects {
   after: State | undefined;
   /** `State.walkKey` of the initial states that are being listed. */
   walkKey: number | undefined;
+  /** Defined during a simulation. */
+  walk: Pick<Draws, "run" | "position"> | undefined;
   /** Counts the random numbers, and the reads of counters and of registers that the search has written. */
   volatileReads = 0;
   randomNumbers = 0;
@@ -177,6 +180,7 @@ export class Effects {
   ): void {
     this.#counters = Object.assign(new SearchCounters(), counts, { end: "exhausted" });
     this.#initialBranches = initialBranches;
+    this.walk = undefined;
     this.state = undefined;
   }
 
@@ -313,7 +317,7 @@ export class Effects {
       case "level":
         return fromInteger(heap, this.state?.level ?? 0);
       case "stats":
-        return record({ ...counts, worker: 0 });
+        return record({ ...counts, worker: 0, ...(options.mode === "simulate" && this.#ofRuns()) });
       case "config": {
         const seed = { string: String(options.seed ?? 0) };
         const { mode = options.mode ?? "bfs", ...limits } = spec.input.additions?.config ?? {};
@@ -351,6 +355,17 @@ export class Effects {
     throw new ValueError("key", '`TLCGet("action")` is known only in `ALIAS` and in a simulation');
   }
 
+  /** The further fields of `TLCGet("stats")` in a simulation. After it, each run counts as an initial state. */
+  #ofRuns(): Record<string, Datum> {
+    const traces = this.walk?.run ?? this.#counters.initial;
+    const steps = new Map<string, number>();
+    for (let at = this.state; at?.instance !== undefined; at = at.before) {
+      const { name } = actionOf(this.#machine, at.instance);
+      steps.set(name, (steps.get(name) ?? 0) + 1);
+    }
+    return { traces, behavior: { record: Object.entries({ actions: { record: [...steps] }, id: traces }) } };
+  }
+
   #counts(): Record<(typeof COUNTS)[number], number> {
     const { states, initial, steps, depth, unexplored, level } = this.#counters;
     const { isSearching, pending } = this;
@@ -363,6 +378,8 @@ export class Effects {
       generated: this.#initialBranches + steps + Number(isSearching && pending === "generated"),
       diameter: Math.max(1, depth, found * (level + 1)),
       duration: Math.floor((Date.now() - this.#startTime) / 1000),
+      // As in TLC, the diameter of a simulation is the number of its run.
+      ...(this.walk && { generated: this.walk.position + 1, diameter: this.walk.run }),
     };
   }
 

@@ -97,6 +97,14 @@ export function hasVolatileConstraints(machine: Machine): boolean {
   );
 }
 
+/** True under `-generate` if constraints have effects. The interpreter evaluates them only for a checked successor. */
+export function defersConstraints(machine: Machine): boolean {
+  const { input, constraints, actionConstraints } = machine.spec;
+  if (input.additions?.config?.mode !== "generate") return false;
+  const effects = effectsIn([...constraints, ...actionConstraints], machine);
+  return effects.some(({ args: [key] }) => key?.kind !== "string" || !STABLE_KEYS.includes(key.value));
+}
+
 /** Returns an effect of the constraints if they are volatile. */
 export function volatileCall(machine: Machine): ExprNode<"call"> | undefined {
   const { constraints, actionConstraints } = machine.spec;

@@ -2,7 +2,7 @@ import { cached } from "../../base/cached.js";
 import { catchFault, resultOrFault, type Truth } from "../../engine/transition-system.js";
 import type { Spec } from "../core.js";
 import { fromInteger, UNSET, type Value } from "../values/index.js";
-import { hasVolatileConstraints } from "./findings.js";
+import { defersConstraints, hasVolatileConstraints } from "./findings.js";
 import type { Machine, MachineOptions, Predicate } from "./machine.js";
 import { Orbits } from "./orbits.js";
 import type { State } from "./state.js";
@@ -49,7 +49,7 @@ const identifiers = new WeakMap<Machine, Identifier>();
 /** Adds its identity to the initial state in `now`, or to the successor in `next`, if values do not suffice. */
 export function identified(machine: Machine, state: State, isInitial: boolean): State {
   const identifier = cached(identifiers, machine, () => new Identifier(machine));
-  if (!identifier.isNeeded) return state;
+  if (!identifier.isNeeded || (identifier.isDeferred && !isInitial)) return state;
   return { ...state, identity: { ...identifier.identify(isInitial, state) } };
 }
 
@@ -57,6 +57,8 @@ export function identified(machine: Machine, state: State, isInitial: boolean): 
 export class Identifier {
   /** False if values suffice. */
   readonly isNeeded: boolean;
+  /** See `defersConstraints`. */
+  readonly isDeferred: boolean;
   readonly #identity: Identity = { dropped: 0, key: UNSET, isOutside: false };
   readonly #machine: Machine;
   readonly #actionConstraints: readonly Predicate[];
@@ -68,6 +70,7 @@ export class Identifier {
   constructor(machine: Machine, isReduced = false) {
     const orbits = isReduced || machine.options.symmetry === "trusted" ? Orbits.of(machine) : undefined;
     this.#machine = machine;
+    this.isDeferred = defersConstraints(machine);
     this.#actionConstraints = machine.actionConstraints();
     // Behind a gate, their only effects are writes that are dropped.
     const isVolatile = machine.evaluator.gate === undefined && hasVolatileConstraints(machine);

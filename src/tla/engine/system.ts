@@ -11,7 +11,7 @@ import {
 } from "../../engine/transition-system.js";
 import type { Term } from "../evaluate/index.js";
 import { UNSET } from "../values/index.js";
-import { unrepeatableCall } from "./findings.js";
+import { defersConstraints, unrepeatableCall } from "./findings.js";
 import { identified } from "./identity.js";
 import type { Machine, Predicate } from "./machine.js";
 import { mayDisagreeWithNext, originsOf } from "./origins.js";
@@ -68,6 +68,10 @@ export class TlaSystem implements TransitionSystem<State> {
   readonly #stateProbes: Predicate | undefined;
   readonly #stepTerms: readonly (readonly Term[])[];
   readonly #constraints: readonly Predicate[];
+  /** Defined if `defersConstraints`. */
+  readonly #actionConstraints: readonly Predicate[] | undefined;
+  /** True if one of the deferred constraints has excluded the successor that is being checked. */
+  #isExcluded = false;
   readonly #countPossible: CountPossible | undefined;
   readonly #hasEffects: boolean;
   /** With effects: the branches so far of the state that the search is expanding. */
@@ -83,6 +87,7 @@ export class TlaSystem implements TransitionSystem<State> {
     this.#stateProbes = stateProbesOf(machine, stepInvariants);
     this.#stepTerms = stepInvariants.map((claim) => present(machine.claims[claim]).conjuncts.map(({ term }) => term));
     this.#constraints = machine.constraints();
+    this.#actionConstraints = defersConstraints(machine) ? machine.actionConstraints() : undefined;
     this.#countPossible = compilePossible(machine);
     this.transitions = machine.transitions;
     this.invariants = invariants.length;
@@ -96,13 +101,16 @@ export class TlaSystem implements TransitionSystem<State> {
   }
 
   #beginWalk(draws: Draws, visitor: InitialVisitor): void {
-    const { effects } = this.#machine;
+    const { effects, options } = this.#machine;
     const { successors } = draws;
+    if (options.mode === "simulate") effects.walk = draws;
+    // TLC lists the initial states once, so `TLCSet(1, 0)` there resets no register.
+    const isRepeated = options.staysInConstraints === true && draws.run > 1;
     try {
       for (let tries = 0; tries < MAX_INITIAL_DRAWS; tries++) {
         const { randomNumbers } = effects;
         effects.walkKey = mix(keyAt(draws.seed, draws.start), tries);
-        this.#listInitial(visitor);
+        this.#listInitial(visitor, { isRepeated });
         if (draws.successors > successors || effects.randomNumbers === randomNumbers) return;
       }
     } finally {
@@ -110,7 +118,7 @@ export class TlaSystem implements TransitionSystem<State> {
     }
   }
 
-  #listInitial(visitor: InitialVisitor): void {
+  #listInitial(visitor: InitialVisitor, { isRepeated = false } = {}): void {
     const machine = this.#machine;
     const { now, effects } = machine;
     const visit = (): boolean => {
@@ -124,7 +132,9 @@ export class TlaSystem implements TransitionSystem<State> {
       now.set(values);
       return goesOn;
     };
-    effects.searching(() => machine.initial({ state: visit, fault: (fault) => visitor.fault(fault) }));
+    const list = () => machine.initial({ state: visit, fault: (fault) => visitor.fault(fault) });
+    if (isRepeated) effects.aside(list);
+    else effects.searching(list);
   }
 
   successors(state: State, visitor: StepVisitor<State>): void {
@@ -204,11 +214,21 @@ export class TlaSystem implements TransitionSystem<State> {
 
   constraint(index: number, state: State): Truth {
     if (index === 0) this.#probe(state);
+    if (this.#actionConstraints && state.before) return this.#deferredConstraint(index, state.before, state);
     const { length } = this.#constraints;
     if (index >= length) return state.identity?.dropped !== index - length + 1;
     const excluded = state.identity?.excluded;
     if (excluded !== undefined) return excluded?.index === index ? excluded.truth : true;
     return this.#evaluate(this.#constraints[index], state);
+  }
+
+  /** As in TLC, none is evaluated after the first one that is not true. */
+  #deferredConstraint(index: number, before: State, after: State): Truth {
+    if (index > 0 && this.#isExcluded) return true;
+    const ofStep = this.#actionConstraints?.[index - this.#constraints.length];
+    const truth = ofStep ? this.#evaluate(ofStep, before, after) : this.#evaluate(this.#constraints[index], after);
+    this.#isExcluded = truth !== true;
+    return truth;
   }
 
   stepInvariant(index: number, before: State, after: State): Truth {

@@ -11,7 +11,7 @@ import type { Named, Spec } from "../core.js";
 import type { TlaClaim } from "../engine/claims.js";
 import { checkPostconditions } from "../engine/conditions.js";
 import { walkedInstances } from "../engine/explain/steps.js";
-import { unrepeatableCall } from "../engine/findings.js";
+import { defersConstraints, unrepeatableCall } from "../engine/findings.js";
 import type { Machine } from "../engine/machine.js";
 import type { TlaModel } from "../engine/model.js";
 import { datumCode } from "../engine/query.js";
@@ -164,6 +164,10 @@ export class TlcView {
     return states
       .filter(({ values }, at) => at === 0 || !haveSameValues(values, present(states[at - 1]).values))
       .map((state) => ({ ...this.#describe(state), action: this.#actionTo(state) }));
+  }
+
+  defersConstraints(): boolean {
+    return defersConstraints(this.#machine);
   }
 
   /** True if a second search would write to files again. */

@@ -20,7 +20,12 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-const POLICIES: readonly Partial<WalkSettings>[] = [{ picksActionFirst: true }, { isMixed: true }, { calmShare: 1 }];
+const POLICIES: readonly Partial<WalkSettings>[] = [
+  { picksActionFirst: true },
+  { picksActionFirst: true, isGenerating: true },
+  { isMixed: true },
+  { calmShare: 1 },
+];
 
 /** Returns the branches of each state of some walks, the origin of each step, and the endings. */
 function logOf(walker: Walker, policy: Partial<WalkSettings>, runs = 20): string[] {
@@ -134,7 +139,7 @@ describe("interned code has the walks of the interpreter", () => {
 
   test("up to a deadlock", () => {
     const body = String.raw`VARIABLE x Init == x = 0 Next == x < 25 /\ x' \in {x + 1, x + 2}`;
-    expect(expectWalksOfInterpreter(modelOf(body, "")).left).toBe(60);
+    expect(expectWalksOfInterpreter(modelOf(body, "")).left).toBe(20 * POLICIES.length);
   });
 
   test("if its values are dropped in the middle of a walk", () => {

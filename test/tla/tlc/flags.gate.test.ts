@@ -167,6 +167,46 @@ Loud == x = 0 \/ PrintT("seen")`;
     expect(text).toContain("The number of states generated: 51\n");
   });
 
+  test("-generate first draws an action, and goes on if any successor is inside the constraints", async () => {
+    const body = String.raw`VARIABLE x
+Init == x = 0
+Next == x' = -1 \/ x' \in 99..199
+Inside == x < 100
+Loud == x # -1 \/ PrintT("rare")`;
+    const path = write(body, "INIT Init NEXT Next INVARIANT Loud CONSTRAINT Inside");
+    const { text } = await tlc(path, "-generate", "num=2", "-depth", "100", "-seed", "1");
+    expect(text).toContain("The number of states generated: 201\n");
+    expect(text.match(/"rare"/g)?.length).toBeGreaterThan(70);
+  });
+
+  const COUNTING = String.raw`VARIABLE x
+Init == x = 0 /\ TLCSet(1, 0) /\ PrintT("listed")
+Up == x % 2 = 0 /\ x' \in {x + 1, x + 3}
+Down == x % 2 = 1 /\ x' \in {x - 1, x + 1}
+Next == Up \/ Down
+Count == TLCSet(1, TLCGet(1) + 1)
+Never == x = 0
+Early == TLCGet("stats").traces < 3 \/ TLCGet("level") < 4 \/ ~PrintT(<<TLCGet("diameter"), TLCGet("stats").behavior>>)
+Total == PrintT(<<TLCGet(1), TLCGet("stats").traces>>)`;
+
+  test.each([
+    ["-generate", "CONSTRAINT Count", "<<51, 5>>"],
+    ["-generate", "ACTION_CONSTRAINT Count", "<<50, 5>>"],
+    ["-generate", "INVARIANT Count", "<<55, 5>>"],
+    ["-generate", "CONSTRAINT Never ACTION_CONSTRAINT Count", "<<0, 5>>"],
+    ["-simulate", "CONSTRAINT Count", "<<101, 5>>"],
+  ])("%s has the effects of `Init` once, and those of %s for each checked step", async (flag, section, total) => {
+    const path = write(COUNTING, `INIT Init NEXT Next POSTCONDITION Total CHECK_DEADLOCK FALSE ${section}`);
+    const { status, text } = await tlc(path, flag, "num=5", "-depth", "10");
+    expect([status, text.match(/^("listed"|<<.*)/gm)]).toEqual([0, ['"listed"', total]]);
+  });
+
+  test.each(["-generate", "-simulate"])("%s tells the number of the run, also to its replay", async (flag) => {
+    const { status, text } = await tlc(write(COUNTING, "INIT Init NEXT Next INVARIANT Early"), flag, "-depth", "10");
+    expect([status, text.match(/^State/gm)?.length]).toEqual([12, 4]);
+    expect(text).toMatch(/<<3, \[(?=.*id \|-> 3)(?=.*Up \|-> 2)(?=.*Down \|-> 1)/);
+  });
+
   test("the options for statistics and schedules only get a warning", async () => {
     const { status, text } = await tlc(write(RING, "SPECIFICATION Spec"), "-simulate", "num=1,stats=full,sched=rl");
     expect([status, text.match(/^Warning/gm)?.length]).toEqual([0, 2]);
