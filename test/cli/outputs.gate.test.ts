@@ -54,7 +54,17 @@ const WRITING: Readonly<Record<string, string>> = {
 };
 
 /** The options whose files are only read. */
-const READING = ["--root", "--config", "--library", "--allow-read", "--from", "--name", "-config", "-DTLA-Library"];
+const READING = [
+  "--root",
+  "--config",
+  "--library",
+  "--allow-read",
+  "--from",
+  "--name",
+  "-config",
+  "-DTLA-Library",
+  "-loadTrace",
+];
 /** These create files under new names, or have a test of their own below. */
 const OTHERS = ["--spill", "--store", "--resume", "--allow-write", "-dump", "-simulate"];
 
