@@ -14,19 +14,30 @@ import { type Cell, decode, encode, type Place } from "./shapes/places.js";
 
 type Placed = TypedSpec & { readonly cells: readonly Cell[]; readonly places: readonly Place[] };
 
+const MAX_IMAGES = 1 << 12;
+
 /** Returns the words of unpacked states in a row. `values` has their variables in a row. */
-export function encodeStates(lowered: Placed, values: Int32Array): Uint32Array {
-  const { places, layout } = lowered;
+export function encodeStates({ machine, places, layout }: Placed, values: Int32Array): Uint32Array {
   const { words } = layout;
   const table = new Uint32Array((values.length / places.length) * words);
+  const bits = layout.slots.map(({ bit }) => bit);
+  const fresh = new Uint32Array(words);
+  const put = ({ slot, low }: Cell, number: number): void => {
+    if (slot < 0) return;
+    const bit = bits[slot] as number;
+    fresh[bit >> 5] = (fresh[bit >> 5] as number) | ((number - low) << (bit & 31));
+  };
   for (const [variable, place] of places.entries()) {
-    const images = new Map<Value, readonly number[]>();
+    const images = new Map<Value, Uint32Array>();
     for (let from = variable, to = 0; from < values.length; from += places.length, to += words) {
       const value = values[from] as Value;
       let image = images.get(value);
       if (image === undefined) {
-        image = imageOf(lowered, place, value);
-        if (images.size < MAX_IMAGES) images.set(value, image);
+        for (let word = 0; word < words; word++) fresh[word] = 0;
+        if (!encode(machine.heap, place, value, put))
+          throw new Unsupported("an initial state outside the saved shapes", undefined);
+        if (images.size < MAX_IMAGES) images.set(value, fresh.slice());
+        image = fresh;
       }
       for (let word = 0; word < words; word++)
         table[to + word] = (table[to + word] as number) | (image[word] as number);
@@ -50,19 +61,6 @@ export function storageOfValues({ machine: { heap }, cells, places, program, lay
       return places.map((place) => toDatum(heap, decode(heap, place, numbers)));
     },
   };
-}
-
-const MAX_IMAGES = 1 << 12;
-
-function imageOf({ machine, layout }: Placed, place: Place, value: Value): readonly number[] {
-  const image = new Array<number>(layout.words).fill(0);
-  const fits = encode(machine.heap, place, value, ({ slot, low }, number) => {
-    if (slot < 0) return;
-    const { bit } = present(layout.slots[slot]);
-    image[bit >> 5] = (image[bit >> 5] as number) | ((number - low) << (bit & 31));
-  });
-  if (!fits) throw new Unsupported("an initial state outside the saved shapes", undefined);
-  return image;
 }
 
 /**

@@ -1,5 +1,5 @@
 import { apply, functionOf, tupleLength } from "./functions.js";
-import type { Heap } from "./heap.js";
+import type { Filter, Heap, PartsTest } from "./heap.js";
 import { operand } from "./lazy-sets.js";
 import {
   DIFFERENCE,
@@ -249,8 +249,11 @@ function forEachOfOperands(h: Heap, set: Value, visit: Visitor, each: typeof for
       return each(h, first, (element) => contains(h, second, element) !== (tag === INTERSECTION) || visit(element));
     }
     case FILTERED: {
-      const test = h.tests[operand(h, set, 1)] as Visitor;
-      return each(h, first, (element) => !test(element) || visit(element));
+      const { admits, admitsParts } = h.tests[operand(h, set, 1)] as Filter;
+      // A scratch heap frees what the test has built only together with an element.
+      if (admitsParts !== undefined && (h.header(first) & TAG) === PRODUCT && h.regions === undefined)
+        return forEachFunction(h, operand(h, first, 0), factorsOf(h, first), visit, admitsParts);
+      return each(h, first, (element) => !admits(element) || visit(element));
     }
     default:
       return (layersOf(h, set) ?? [force(h, set)]).every((layer) => each(h, layer, visit));
@@ -297,13 +300,14 @@ export function forEachCombination(h: Heap, elements: readonly Value[], size: nu
 }
 
 /** The value of the last key varies fastest. */
-function forEachFunction(h: Heap, domain: Value, factors: readonly Value[], visit: Visitor): boolean {
+function forEachFunction(h: Heap, domain: Value, factors: Value[], visit: Visitor, admits?: PartsTest): boolean {
   const ranges = factors.map((factor) => force(h, factor));
   if (ranges.includes(h.emptySet)) return true;
   const indices = ranges.map(() => 0);
   const values = ranges.map((range) => elementAt(h, range, 0));
   for (;;) {
-    if (!visit(functionOf(h, domain, values))) return false;
+    if (admits !== undefined) h.checkCredit();
+    if (admits?.(values) !== false && !visit(functionOf(h, domain, values))) return false;
     for (let at = ranges.length - 1; ; at--) {
       if (at < 0) return true;
       const range = ranges[at] as Value;

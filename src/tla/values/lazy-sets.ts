@@ -1,6 +1,6 @@
 import { force, isEnumerable, requireSet } from "./enumerate.js";
 import { tupleDomain, tupleOf } from "./functions.js";
-import type { Heap } from "./heap.js";
+import type { Filter, Heap, PartsTest } from "./heap.js";
 import {
   ANYTHING,
   BODY,
@@ -105,9 +105,9 @@ export function anything(h: Heap): Value {
   return lazyNode(h, ANYTHING, false);
 }
 
-/** `{x \in base : test(x)}`. The result has a meaning in this thread only, and the heap keeps `test`. */
-export function filtered(h: Heap, base: Value, test: (element: Value) => boolean): Value {
-  return nodeWithCode(h, FILTERED, base, h.tests, test);
+/** `{x \in base : admits(x)}`. The result has a meaning in this thread only, and the heap keeps `admits`. */
+export function filtered(h: Heap, base: Value, admits: Filter["admits"], admitsParts?: PartsTest): Value {
+  return nodeWithCode(h, FILTERED, base, h.tests, { admits, admitsParts });
 }
 
 /** The node is new. So all values that the code has captured are older, and are not freed before it. */

@@ -79,7 +79,7 @@ export function contains(h: Heap, set: Value, item: Value): boolean {
     case DIFFERENCE:
       return contains(h, operand(h, set, 0), item) && !contains(h, operand(h, set, 1), item);
     case FILTERED:
-      return contains(h, operand(h, set, 0), item) && h.tests[operand(h, set, 1)]?.(force(h, item)) === true;
+      return contains(h, operand(h, set, 0), item) && h.tests[operand(h, set, 1)]?.admits(force(h, item)) === true;
     case ANYTHING:
       return true;
     default:

@@ -35,6 +35,9 @@ Next == y = {} /\\ x' = x /\\ y' = {${expression}}`;
 test.each([
   ["joins", String.raw`{q \in (x..40) \X (x..40) : q[1] + q[2] = 7}`],
   ["joins", String.raw`{<<a, b>> \in (x..40) \X (x..40) : a + b = 7}`],
+  ["joins", String.raw`{q \in [b: x..40, a: 1..50] : q.a - q.b = 7}`],
+  ["joins", String.raw`{q \in [b: 0..300, a: 1..250] : q.a - 9 * q.b = 7}`],
+  ["joins", String.raw`{q \in (0..300) \X (1..250) : q[2] - 9 * q[1] = 7}`],
 ])("%s saves work in %s", (off, expression) => {
   const [quick, plain] = [search(stepOf(expression), {}), search(stepOf(expression), { off })];
   expect(withoutWork(quick)).toEqual(withoutWork(plain));
@@ -42,22 +45,38 @@ test.each([
   expect(quick.work).toBeLessThan(0.75 * plain.work);
 });
 
+test.each([
+  "q.a - 9 * q.b = 7",
+  String.raw`q.a = 7 /\ 6 \div (q.b - 4) < 0`,
+  String.raw`q.a = 7 /\ q.c = 1`,
+  String.raw`q.a = 7 /\ [a |-> q.b, b |-> q.a] \in {r \in [a: 0..300, b: 0..300] : r.a < r.b}`,
+])("a large filter with %s has the same initial states and errors", (condition) => {
+  const body = String.raw`VARIABLE x
+Init == x \in {q \in [b: 0..300, a: 1..250] : ${condition}}
+Next == UNCHANGED x`;
+  const expected = withoutWork(search(body, { off: "joins" }));
+  for (const force of ["", "scratch"]) expect(withoutWork(search(body, { force }))).toEqual(expected);
+});
+
 test("a filter that needs its whole tuple builds it once", () => {
   const body = stepOf(String.raw`{q \in (x..9) \X (x..9) : \A i \in 1..9 : q # <<i, 1>>}`);
   expect(search(body, {}).work).toBe(search(body, { off: "joins" }).work);
 });
 
-/** `$N` is a number, `$S` a set, `$J` a filter, `$C` its condition, `#` a new name. Some fail, warn or are infinite. */
+/** `$N` is a number, `$S` a set, `$J` a filter, `$C` and `$R` its condition, `#` a new name. Some fail or warn. */
 const FORMS = {
   N: String.raw`x ; x ; 1 ; 2 ; x + 1 ; 6 \div (x + 1) ; 6 \div x`,
   S: String.raw`0..$N ; {$N, $N} ; 1..x ; {e \in 0..3 : e # x} ; (0..3) \ {$N} ; 0..2 ; {$N} \cup P`,
   C: String.raw`q[1] < q[2] ; q[1] = $N ; q[2] \in $S ; 6 \div q[2] > q[1] ; q[3] = 1 ; q[1] # q[2] /\ $C ; ~($C) ;
     q = <<1, $N>> ; Sum(q[2]) > 1 ; \E # \in $S : # = q[1] \/ $C ; LET # == q[2] IN # # $N ; q[1]' = x ;
     ENABLED (x' = q[1] /\ x' = q[2]) ; (CHOOSE # \in P : TRUE) = q[1] ; [<<1>> EXCEPT ![q[1]] = 2][1] = 2`,
+  R: String.raw`q.a < q.b ; q.b = $N ; 6 \div q.b > q.a ; q.c = 1 ; q[1] = 1 ; q.a # q.b /\ $R ; Sum(q.b) > 1 ;
+    q = [a |-> 1, b |-> $N] ; q.a' = x ; ENABLED (x' = q.a /\ x' = q.b) ; (CHOOSE # \in P : TRUE) = q.a`,
   J: String.raw`{q \in $S \X $S : $C} ; {q \in $S \X $S \X $S : $C} ; {q \in Pairs($S) : $C} ; Deep(x, $S) ;
     {<<a, b>> \in $S \X $S : LET q == <<a, b>> IN $C} ; {<<a, b>> \in $S \X $S \X $S : a = b} ;
     {q \in Nat \X $S : $C} \cap ((0..2) \X (0..2)) ; {r \in $J \X $S : r[1][2] = r[2]} ;
-    {r \in (SUBSET $S) \X $S : r[2] \in r[1]}`,
+    {r \in (SUBSET $S) \X $S : r[2] \in r[1]} ; {q \in [b: $S, a: $S] : $R} ; {q \in [a: $S, b: 0..2] : $R} ;
+    {<<a, b>> \in [a: $S, b: $S] : a = b} ; {q \in [a: Nat, b: $S] : $R} \cap [a: 0..2, b: 0..2]`,
 };
 
 const DEFINITIONS = String.raw`Pairs(S) == S \X S

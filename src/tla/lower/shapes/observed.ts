@@ -1,8 +1,8 @@
 import { cached } from "../../../base/cached.js";
-import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import {
   compare,
+  domainOf,
   elementsOf,
   fromInteger,
   type Heap,
@@ -12,6 +12,7 @@ import {
   toInteger,
   tupleLength,
   type Value,
+  valueAt,
   valuesOf,
 } from "../../values/index.js";
 import { keysOf } from "./places.js";
@@ -45,6 +46,7 @@ export class Observed {
   /** The keys that all functions have. Undefined if there is no function. */
   #required: readonly Value[] | undefined;
   #hasOnlyTuples = true;
+  #latest: { readonly domain: Value; readonly parts: readonly Observed[] } | undefined;
   /** The most elements or keys of one value. */
   #mostItems = 0;
 
@@ -65,11 +67,22 @@ export class Observed {
     else if (kind === "set") this.#addSet(elementsOf(heap, value));
     else if (kind !== "function") this.#addTo(this.#atoms, value);
     else {
-      const [keys, values] = [keysOf(heap, value), valuesOf(heap, value)];
+      const parts = this.#partsOf(value);
+      for (let at = 0; at < parts.length; at++) (parts[at] as Observed).add(valueAt(heap, value, at));
+    }
+  }
+
+  /** Adds the domain of a function. Returns the part for each of its keys. */
+  #partsOf(value: Value): readonly Observed[] {
+    const { heap } = this.tally;
+    const domain = domainOf(heap, value);
+    if (this.#latest?.domain !== domain) {
+      const keys = keysOf(heap, value);
       this.#mostItems = Math.max(this.#mostItems, keys.length);
       this.#addDomain(keys, tupleLength(heap, value) >= 0);
-      for (let at = 0; at < keys.length; at++) this.#at(present(keys[at])).add(present(values[at]));
+      this.#latest = { domain, parts: keys.map((key) => this.#at(key)) };
     }
+    return this.#latest.parts;
   }
 
   /** Adds all values of a shape. */

@@ -2,17 +2,19 @@ import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import {
   domainOf,
+  elementAt,
   elementsOf,
   explicit,
   fromInteger,
   functionFrom,
   type Heap,
   kindOf,
+  sizeOf,
   sortedSetOf,
   toInteger,
   tupleLength,
   type Value,
-  valuesOf,
+  valueAt,
 } from "../../values/index.js";
 import type { Shape } from "./shape.js";
 
@@ -40,6 +42,8 @@ export interface Place {
   readonly length: Cell | undefined;
   /** By key. */
   readonly entries: ReadonlyMap<Value, PlaceEntry>;
+  /** The number of keys that each function has. */
+  readonly required: number;
   /** By element: 1 if the set has it. */
   readonly bits: ReadonlyMap<Value, Cell>;
 }
@@ -81,6 +85,7 @@ export function placeOf(shape: Shape, cells: Cell[]): Place {
         return [entry.key, { flag, place: placeOf(entry.shape, cells) }];
       }),
     ),
+    required: entries?.filter((entry) => !entry.isOptional).length ?? 0,
     bits: new Map(elements?.map((element) => [element, addCell(cells, 0, 1)])),
   };
 }
@@ -95,7 +100,8 @@ export function encode(heap: Heap, place: Place, value: Value, put: (cell: Cell,
   if (tag === undefined) return false;
   put(place.tag, tag);
   if (tag === place.functionTag) return encodeFunction(heap, place, value, put);
-  for (const element of tag === place.setTag ? elementsOf(heap, value) : []) {
+  if (tag !== place.setTag) return true;
+  for (const element of elementsOf(heap, value)) {
     const bit = place.bits.get(element);
     if (bit === undefined) return false;
     put(bit, 1);
@@ -111,16 +117,17 @@ function tagOf(heap: Heap, { shape, atomTags, functionTag, setTag }: Place, valu
 }
 
 function encodeFunction(heap: Heap, place: Place, value: Value, put: (cell: Cell, number: number) => void): boolean {
-  const [keys, values] = [keysOf(heap, value), valuesOf(heap, value)];
+  const domain = explicit(heap, domainOf(heap, value));
+  const size = sizeOf(heap, domain);
   let required = 0;
-  for (const [at, key] of keys.entries()) {
-    const entry = place.entries.get(key);
-    if (entry === undefined || !encode(heap, entry.place, present(values[at]), put)) return false;
+  for (let at = 0; at < size; at++) {
+    const entry = place.entries.get(elementAt(heap, domain, at));
+    if (entry === undefined || !encode(heap, entry.place, valueAt(heap, value, at), put)) return false;
     if (entry.flag === undefined) required += 1;
     else put(entry.flag, 1);
   }
-  if (place.length === undefined) return required === place.shape.entries?.filter((each) => !each.isOptional).length;
-  put(place.length, keys.length);
+  if (place.length === undefined) return required === place.required;
+  put(place.length, size);
   return tupleLength(heap, value) >= 0;
 }
 
