@@ -5,7 +5,7 @@ import { loweringBudget } from "../../../src/check/lowered/budget.js";
 import { LoweredFailure } from "../../../src/check/lowered/guard.js";
 import { Pace } from "../../../src/check/lowered/pace.js";
 import type { CheckOptions } from "../../../src/check/options.js";
-import { TOO_LARGE } from "../../../src/engine/abi/unsupported.js";
+import { TOO_LARGE, Unsupported } from "../../../src/engine/abi/unsupported.js";
 import { tla } from "../../../src/languages/tla/language.js";
 import { formatJson } from "../../../src/report/formats/json.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
@@ -118,6 +118,19 @@ describe("a search", () => {
     expect(attempt(60)).toThrow("so large");
     expect(isOver.mock.calls.length).toBeLessThan(60);
     expect(attempt(4)).not.toThrow();
+  });
+
+  test("gives up before the sample if an invariant cannot be unrolled", () => {
+    const walk = vi.spyOn(Sample.prototype, "walk");
+    const body = `VARIABLE s
+      Init == s \\in {{}, 1..20}
+      Next == s' = s
+      Inv == {Cardinality(t) : t \\in SUBSET s} # {}`;
+    const limits = { maxNodes: defaults.nodes, isOver: () => false };
+    const begun = lowering(modelOf(body, `${OPEN} INVARIANT Inv`) as TlaModel, [0], limits);
+    begun.learn([], AMPLE);
+    expect(() => begun.lower()).toThrow(Unsupported);
+    expect(walk).not.toHaveBeenCalled();
   });
 
   test("lets the estimate of a large spec take the work of a draft", () => {
