@@ -39,8 +39,11 @@ export async function searchWithoutView(
   const beside = { options, clock, size: first, activity: "searching without the view" };
   const checkWhileSmall: Check = (each, own) =>
     checkClaims(each, own, async (paused) => endIfStatesGrow(paused, first, options));
+  // Compiled code would meet the effect of a temporal claim only after the whole search, which then starts again.
+  const isInterpreted = first.engine.name === "reference" && model.claims.some(({ kind }) => kind === "property");
   const found = await searchBeside(checkWhileSmall, unviewed, beside, {
     searchName: "without view",
+    ...(isInterpreted && { engine: "reference" }),
     why: options.why,
     onDecided: onlyFailures(options.onDecided),
     maxStates: Math.min(MAX_STATES, options.maxStates ?? MAX_STATES),

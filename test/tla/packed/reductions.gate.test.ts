@@ -56,6 +56,16 @@ describe("VIEW", () => {
     expect((await checkBoth(modelOf(body, "VIEW Seen INVARIANT NotOne"))).status).toBe("fails");
   });
 
+  test("does not compile the search without it if a property has needed the interpreter", async () => {
+    const queued = `${body}\nQueued == [](x = 0 => [](TLCGet("queue") >= 0))`;
+    const engines: unknown[] = [];
+    const result = await check(modelOf(queued, "VIEW Seen INVARIANT NotThree PROPERTY Queued"), {
+      continue: true,
+      onSearchBegin: ({ searchName, engine }) => void (searchName === "without view" && engines.push(engine)),
+    });
+    expect([result.engine.name, statuses(result).NotThree, engines]).toEqual(["reference", "fails", ["reference"]]);
+  });
+
   test("does not let a state outside a constraint hide one inside", async () => {
     const result = await checkBoth(modelOf(body, "VIEW Seen CONSTRAINT NotOne"));
     expect(result.counts.states).toBe(4);
