@@ -38,7 +38,7 @@ export function watchGrowth(agenda: Agenda, runs: RandomRuns): Task | undefined 
 
   const run = async (turn: Turn): Promise<undefined> => {
     const { facts } = turn;
-    let [lookedAt, reportedAt, looks] = [0, 0, 0];
+    let [lookedAt, reportedAt, looks, queue] = [0, 0, 0, 0];
     let walkers: Walkers | undefined;
     let isOpen = Boolean(mayGrow) && language.evaluating?.maySearchAgain(model) !== false;
     // Runs list the initial states again.
@@ -51,7 +51,10 @@ export function watchGrowth(agenda: Agenda, runs: RandomRuns): Task | undefined 
     while (await turn.until(() => isLookDue() || isReportDue())) {
       lookedAt = turn.reach;
       if (reportedAt === 0) facts.longAt = LONG[turn.first.engine.name] / weightOfStates(turn.first);
-      if (needsRun()) {
+      // The queue of an endless search cannot shrink for ever, so that only delays its look.
+      const isEnding = looks > 0 && turn.first.counts.unexplored < queue;
+      queue = turn.first.counts.unexplored;
+      if (needsRun() && !isEnding) {
         walkers ??= prepareWalkers(model, { ...options, claims: [] });
         const outlook = await look(walkers, looks++, turn);
         facts.seemsEndless = outlook === "endless";
