@@ -1,8 +1,9 @@
 import { spendUnit } from "../../base/meter.js";
 import type { Datum } from "../../engine/datum.js";
+import { isNode } from "./copy.js";
 import { force } from "./enumerate.js";
 import { domainOf, functionFrom, tupleLength, tupleOf, valueAt, valuesOf } from "./functions.js";
-import type { Heap } from "./heap.js";
+import { type Heap, UNIT_BYTES } from "./heap.js";
 import { TRUE, type Value } from "./nodes.js";
 import { fromBoolean, fromInteger, fromString, isExplicit, kindOf, modelValue, textOf, toInteger } from "./scalars.js";
 import { elementsOf, setOf } from "./sets.js";
@@ -35,6 +36,24 @@ function functionDatum(h: Heap, f: Value): Datum {
   const keys = elementsOf(h, domainOf(h, f));
   if (isRecord(h, f)) return { record: keys.map((key, i) => [textOf(h, key), toDatum(h, valueAt(h, f, i))]) };
   return { function: keys.map((key, i) => [toDatum(h, key), toDatum(h, valueAt(h, f, i))]) };
+}
+
+/** Copies a storable value to a heap whose strings may have another order. Calls `onNode` for each distinct part. */
+export function copyValue(from: Heap, to: Heap, value: Value, onNode: () => void): Value {
+  const copies = new Int32Array(Math.ceil(from.bytes / UNIT_BYTES));
+  const copy = (part: Value): Value => {
+    if (!isNode(part)) return part;
+    copies[part >>> 1] ||= build(part);
+    return copies[part >>> 1] as Value;
+  };
+  const build = (node: Value): Value => {
+    onNode();
+    if (kindOf(from, node) !== "function") return fromDatum(to, toDatum(from, node));
+    const values = valuesOf(from, node).map(copy);
+    if (tupleLength(from, node) >= 0) return tupleOf(to, values);
+    return functionFrom(to, elementsOf(from, domainOf(from, node)).map(copy), values);
+  };
+  return copy(value);
 }
 
 export function fromDatum(h: Heap, datum: Datum): Value {

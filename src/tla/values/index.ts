@@ -1,4 +1,4 @@
-export { fromDatum, toDatum } from "./datum.js";
+export { copyValue, fromDatum, toDatum } from "./datum.js";
 export { Draft, isPlainBag, isPlainFunction, Overlap } from "./drafts.js";
 export {
   cardinality,

@@ -95,7 +95,7 @@ CSVRecords(file) == NATIVE
       native(["value", "value", "value"], ({ heap: h, data }, columns, delimiter, path) =>
         data.record.isLenient && data.text(toText(h, path)) === undefined
           ? tupleOf(h, [])
-          : data.parsed(h, toText(h, path), `CSV ${columns} ${delimiter}`, (file) =>
+          : data.parsed(h, toText(h, path), `CSV ${show(h, columns)} ${show(h, delimiter)}`, (file) =>
               readRows(file, itemsOf(h, columns), toText(h, delimiter)),
             ),
       ),

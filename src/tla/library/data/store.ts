@@ -1,7 +1,7 @@
 import { cached } from "../../../base/cached.js";
 import type { Diagnostic } from "../../../base/diagnostic.js";
 import type { DataHost, SpecData, WriteMode } from "../../core.js";
-import { fromString, type Heap, tupleOf, type Value } from "../../values/index.js";
+import { copyValue, fromString, type Heap, isStorable, tupleOf, type Value } from "../../values/index.js";
 import { missingFile, noHost, notRecorded } from "./errors.js";
 import { type ChangedNumbers, NumberPlaces, type PlaceKey } from "./number-places.js";
 
@@ -46,6 +46,8 @@ export class DataStore {
   readonly #lookedUp = new Set<string>();
   #count = 0;
   #values = new WeakMap<Heap, Map<string, Parsed>>();
+  /** The latest of each value on a lasting heap. A copy of it takes less time than parsing. */
+  readonly #originals = new Map<string, Parsed>();
 
   /**
    * @param record receives what is read
@@ -71,10 +73,11 @@ export class DataStore {
     return text;
   }
 
-  /** @param format identifies what `parse` does */
+  /** @param format identifies what `parse` does, on any heap */
   parsed(heap: Heap, path: string, format: string, parse: (file: DataFile) => Value): Value {
     const values = cached(this.#values, heap, () => new Map<string, Parsed>());
-    return cached(values, `${format}\0${path}`, () => {
+    const key = `${format}\0${path}`;
+    return cached(values, key, () => {
       const text = this.text(path);
       if (text === undefined) throw missingFile(path);
       const intern = (string: string): Value => {
@@ -95,7 +98,10 @@ export class DataStore {
         isLenient,
         noteChangedNumber: (keys, warning) => this.#noteChangedNumber(path, keys, warning),
       };
-      return { value: parse(file), file, parse };
+      const original = this.strings === undefined ? this.#originals.get(key) : undefined;
+      const value = original ? copyValue(original.file.heap, heap, original.value, count) : parse(file);
+      if (heap.isLasting && isStorable(heap, value)) this.#originals.set(key, { value, file, parse });
+      return { value, file, parse };
     }).value;
   }
 
@@ -139,6 +145,7 @@ export class DataStore {
     if (this.host === "recorded") return true;
     // Several paths can lead to one file.
     this.#texts.clear();
+    this.#originals.clear();
     this.#values = new WeakMap();
     return this.#hostFor(`the file \`${path}\``).write(path, text, mode);
   }
