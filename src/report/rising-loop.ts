@@ -40,15 +40,18 @@ export function formatLoopNote(loop: Pick<Loop, "start" | "rising">): string {
 }
 
 /** Returns the sentences that explain a rising loop; none for any other trace. */
-export function describeRising({ states, loop }: Trace): readonly string[] {
+export function describeRising({ states, loop, variables }: Trace): readonly string[] {
   if (loop?.rising === undefined) return [];
   const [first, last] = [loop.start + 1, states.length];
   const steps = first === last ? `Step ${last} repeats` : `Steps ${first} to ${last} repeat`;
   const { leaves = [] } = loop.rising;
   const constraints = `the ${leaves.length === 1 ? "constraint" : "constraints"} ${sanitize(joinWords(leaves))}`;
+  // A mailbox that is "raised by 1" would seem to get longer.
+  const isChannel = (name: string): boolean => variables.some((each) => each.name === name && each.role === "channel");
+  const quote = (name: string): string => `${isChannel(name) ? "numbers in " : ""}\`${name}\``;
   return [
-    `${steps} for ever, and ${formatRises(loop.rising, (name) => `\`${name}\``)}.`,
-    ...(leaves.length === 0 ? [] : [`Later rounds may leave ${constraints}, but the spec allows their steps.`]),
+    `${steps} for ever, and ${formatRises(loop.rising, quote)}.`,
+    ...(leaves.length === 0 ? [] : [`This behaviour may leave ${constraints}, but the spec allows its steps.`]),
     ...(loop.rising.rises.every(({ isTime }) => isTime) ? [] : ["Assumes integers without a bound."]),
   ];
 }

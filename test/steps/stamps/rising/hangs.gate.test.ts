@@ -1,7 +1,9 @@
 import { expect, it } from "vitest";
 import { check } from "../../../../src/agenda/check.js";
 import { present } from "../../../../src/base/present.js";
+import { describeRising } from "../../../../src/report/rising-loop.js";
 import { compileSpec } from "../../../support/models.js";
+import { modelOf } from "../../../support/spec.js";
 import { FOLDER, hangNamed, requireRising, seekHang } from "./support.js";
 
 it.each([
@@ -30,3 +32,16 @@ it("lets later rounds leave a constraint on the rising number, after a finite se
   expect(exact).toBe(true);
   expect(requireRising(model, claims[1]).leaves).toEqual(["Early"]);
 });
+
+it.each(["x < 9 until b", "always eventually x < 9"])(
+  "names the constraint that a violation of `%s` leaves",
+  async (formula) => {
+    const model = modelOf(`spec S  var x: int = 0  var b: bool = false
+      fair action Up { x += 1 }  constraint Low: x <= 3  property P: ${formula}`);
+    const { claims } = await check(model, { maySeekBugs: true });
+    const { trace } = requireRising(model, claims[1]);
+    expect(describeRising(trace)).toContain(
+      "This behaviour may leave the constraint Low, but the spec allows its steps.",
+    );
+  },
+);

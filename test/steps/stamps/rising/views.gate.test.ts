@@ -13,10 +13,8 @@ const RUN = join(here, "rising/runs/resend_pile.run");
 const SPEC = join(here, "rising/specs/resend_pile.steps");
 
 it.each([
-  [
-    ["text"],
-    /like state 1, for ever.*Steps 2 to 4 repeat for ever, and each round raises `attempt` and `requests` by 1/s,
-  ],
+  [["text"], /like state 1, for ever.*Steps 2 to 4 repeat for ever, and each round raises/s],
+  [["text"], /each round raises `attempt` and numbers in `requests` by\s+1/],
   [["text", "--column", "attempt + 40"], /^(?!.*42 → 41).*41 → 42/s],
   [["csv", "--column", "attempt"], /\n4,Hear[^\n]*,2,"like state 1, for ever: each round raises/],
   [["itf"], /^(?!.*"loop").*"index":4,"action":"Hear"},"attempt":{"#bigint":"2"}/s],
