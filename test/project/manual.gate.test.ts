@@ -75,9 +75,9 @@ describe("the manual", () => {
     expect(next).toEqual([...addresses, "algorithms/dijkstra.html"]);
   });
 
-  it("has at most 82,000 words, and 25 links on its front page", () => {
+  it("has at most 75,000 words, and 25 links on its front page", () => {
     const counted = pages.filter((page) => /^docs\/(?!errors\/|internals\/)/.test(page));
-    expect(counted.flatMap((page) => read(page).match(/\S+/g) ?? []).length).toBeLessThanOrEqual(82_000);
+    expect(counted.flatMap((page) => read(page).match(/\S+/g) ?? []).length).toBeLessThanOrEqual(75_000);
     expect(linksOf("docs/README.md").length).toBeLessThanOrEqual(25);
   });
 

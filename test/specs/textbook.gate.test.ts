@@ -1,10 +1,13 @@
 import { expect, it } from "vitest";
-import { filesOf } from "../../scripts/manual/blocks.mjs";
+import { fencesOf, filesOf } from "../../scripts/manual/blocks.mjs";
 import { check, remarksOf } from "../../src/index.js";
 import { textOf } from "../support/models.js";
 import { modelOf } from "../support/spec.js";
 
-/** Whole specs around the lines of the page's table of traps. */
+const page = textOf("docs/textbook.md");
+const vectorOperations = fencesOf(page).find(({ lines }) => lines[0]?.startsWith("def leq"));
+
+/** Whole specs around the lines that the page shows. */
 const TRAPS = [
   {
     name: "counter.steps",
@@ -37,9 +40,33 @@ const TRAPS = [
       }
       invariant AllOrNone: Sender at done => inbox[1] == inbox[2]`,
   },
+  {
+    name: "vectors.steps",
+    text: `spec Vectors
+      type Node = 1..2
+      type Clock = Node -> 0..2
+      var V: Node -> Clock = [_: [_: 0]]
+      ${vectorOperations?.lines.join("\n")}
+      action Write(i in Node) { when V[i][i] < 2  V[i][i] += 1 }
+      action Sync(i, j in Node) { V[i] := merge(V[i], V[j]) }
+      invariant NoConflict: leq(V[1], V[2]) or less(V[2], V[1])`,
+  },
+  {
+    name: "semaphore.steps",
+    text: `spec Semaphores
+      import "sync.steps"
+      var s: Semaphore = weakSemaphore(1)
+      fair process P(i in 1..2) {
+        ncs:   either { skip } or { goto done }
+        enter: semWait(s, i)
+        cs:    skip
+        leave: semSignal(s)  goto ncs
+      }
+      property Served: P(1) at {enter, enter.semWait} ~> P(1) at cs`,
+  },
 ];
 
-const files = [...filesOf(textOf("docs/textbook.md")), ...TRAPS];
+const files = [...filesOf(page), ...TRAPS];
 
 /** The verdicts that the page states in words, without a console block. */
 const VERDICTS: [file: string, verdict: string, remark?: string][] = [

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { filesOf } from "../../../scripts/manual/blocks.mjs";
 import { present } from "../../../src/base/present.js";
 import { compileSpec, modelsOf, specsIn, textOf } from "../../../test/support/models.js";
 import type { SpecInput } from "../../types.js";
@@ -42,10 +41,9 @@ describe.skipIf(chromium === undefined)("the engine of the page", () => {
   it("is the compiled one for the store of the manual, and for all shipped specs but one", async () => {
     const files = [...specsIn("specs"), ...specsIn("examples")].filter(isRecursive);
     expect(files).toContain("specs/abd.steps");
-    const store = present(filesOf(textOf("docs/algorithms/consistency.md")).find(({ name }) => name === "store.steps"));
     const specs = [
       ...modelsOf(files).map(({ file, name }) => inputOf(file, textOf(file), name)),
-      inputOf(store.name, store.text, "waits"),
+      inputOf("specs/store.steps", textOf("specs/store.steps"), "waits"),
     ];
     const page = await opened.open();
     await waitForVerdict(page);
