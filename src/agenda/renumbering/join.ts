@@ -37,7 +37,12 @@ export function listGained(first: CheckResult, renumbered: Renumbered): ClaimRes
 }
 
 /** @param doubts has the findings and remarks on the spec without its constraints on stamps */
-export function joinResults(first: CheckResult, renumbered: Renumbered, doubts: CheckResult): CheckResult {
+export function joinResults(searched: CheckResult, renumbered: Renumbered, doubts: CheckResult): CheckResult {
+  // A doubt can leave a claim of the variant undecided.
+  const isUndecided = (name: string) =>
+    searched.claims.some((each) => each.name === name && each.status === "undecided");
+  const gaps = doubts.gaps?.filter(({ claims }) => claims?.some(isUndecided)) ?? [];
+  const first = gaps.length > 0 ? { ...searched, gaps: [...(searched.gaps ?? []), ...gaps] } : searched;
   const claims = joinClaims(first, renumbered);
   const cutting = first.constraints.map(({ name }) => name);
   const later = doubts.remarks.filter((each) => isWorthAdding(each, first));

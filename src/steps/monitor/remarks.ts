@@ -56,14 +56,15 @@ function mayObserve(step: Block, { locals }: Process, model: Model): boolean {
 
 /** Finds steps that see a call before its first step, and so may give it an effect before the history has it. */
 export function findEarlyReads(claim: string, calls: Calls, model: Model): Remark[] {
-  const steps = allSteps(model);
+  const written = model.time?.original ?? model;
+  const steps = allSteps(written);
   const found = new Map<string, Remark>();
   for (const [process, { labels }] of model.processes.entries()) {
     const entries = new Set([0, ...labels.flatMap(({ body }) => entriesIn(body, calls, false))]);
     for (const [at, label] of labels.entries()) {
       const name = entries.has(at) ? stackAt(label).find((site) => calls.operationOf(site))?.procedure : undefined;
       if (name === undefined || found.has(name)) continue;
-      const [read] = steps.flatMap(({ body }) => findReadAt(at, process, body, model) ?? []);
+      const [read] = steps.flatMap(({ body }) => findReadAt(at, process, body, written) ?? []);
       if (read === undefined) continue;
       const cause = `this step sees a call of \`${name}\` before its first step, where ${claim} does not count it yet`;
       const advice = `start \`${name}\` with a label that no step reads, like \`begin: skip\``;

@@ -129,6 +129,31 @@ describe("a verdict with time", () => {
     expect([result.status, hasRemark(result, "fails between ticks")]).toEqual(["incomplete", true]);
   });
 
+  it("is undecided if only half ticks break a claim that renumbering decides", async () => {
+    const text = `spec T  var n: 0.. = 0  var seen: 0.. = 0  var t: time = now  var bad: bool = false
+      action Raise { when seen == n  n += 1  t := now }
+      action See { seen := n }
+      action Between { when now > t and now < t + 1  bad := true }
+      invariant I: not bad and seen <= n`;
+    const { status, claims, renumbering } = await checked(text, { engine: "generated", maySeekBugs: true });
+    expect([status, claims[1]?.status, renumbering?.growing]).toEqual(["incomplete", "undecided", ["n", "seen"]]);
+  });
+
+  it("finds a stale read of a `linearizable` object, without notes on what a tick reads", async () => {
+    const result = await checked(`spec T  var ends: time = now
+      procedure put() { a: ends := now + 2 }
+      procedure get(): bool { b: return now < ends }
+      process P within 1 { var r: bool = false  x: put()  y: r := get() }
+      linearizable Flag from s: bool = false { put() becomes true, get() returns s }`);
+    expect([failing(result), hasRemark(result, "call seen before its first step")]).toEqual([["Flag"], false]);
+  });
+
+  it("lets a macro return a record with an instant", async () => {
+    const text = `spec T  import "atomics.steps"  var r: {at: time} = {at: now}  var late: bool = false
+      action A { let old = swap(r, {at: now})  late := now > old.at + 2 }  invariant I: not late`;
+    expect((await checked(text)).claims[1]?.trace?.states).toHaveLength(5);
+  });
+
   it("refutes `always p` without a loop", async () => {
     const { claims } = await checked(`${HEAD}action A within 1 { n := (n + 1) mod 4 }\nproperty P: always n < 2`);
     expect([claims[1]?.status, claims[1]?.trace?.loop]).toEqual(["fails", undefined]);

@@ -1,12 +1,12 @@
 import { present } from "../../../base/present.js";
 import type * as ir from "../../../typed/ir/ir.js";
-import { unwrapped } from "../../../typed/ir/ir.js";
 import { hasPart } from "../../../typed/ir/visit.js";
 import { hasResult } from "../../names/macro-results.js";
 import type { BindingSymbol } from "../../names/symbols.js";
 import { jumpsOf } from "../../processes/paths.js";
 import type * as ast from "../../syntax/ast.js";
 import { allExpressions, subexpressions } from "../../syntax/visit.js";
+import { hasInstants } from "../../time/instants.js";
 import { asKind, BOOL, type Context, lookUp, readBinding } from "../context.js";
 import { asArgument, lowerChecked, lowerExpr, lowerValue } from "../expressions.js";
 import { booleanLiteral, lowerPattern, namingBlock } from "../patterns.js";
@@ -100,7 +100,7 @@ export function expandMacro(use: Use, place: Place, context: Context): ir.Block 
     const { result } = lookUp(asKind(context.symbol(name), "macro"), context.typed.signature);
     const type = hasResult(macro) ? context.concrete(result) : undefined;
     // An inferred range is no promise, but an inferred `time` is.
-    const isExact = macro.result !== undefined || (type !== undefined && "instant" in unwrapped(type));
+    const isExact = macro.result !== undefined || (type !== undefined && hasInstants(type));
     const cell = type && resultCell(macro.name, isExact ? type : withAnyBounds(type), context);
     const jumps = jumpsOf(macro.body.statements).filter((jump) => jump !== macro.body.statements.at(-1));
     // An error about guest code belongs to the use, where a label can stand.
