@@ -33,7 +33,7 @@ import type { Row, Task } from "./task.js";
 
 const RENUMBERING = "renumbering";
 const EVENTS = "the search by events";
-const RARITY = "the guided search";
+const RARITY = "a guided search";
 const LADDER = "the searches within bounds";
 
 /** The tasks that the check also needs after their turns. */
