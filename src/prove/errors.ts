@@ -14,6 +14,11 @@ export function unprovableLinearizable(name: string): ProofRefused {
   return refusal("E1320", message, "`everystep check` checks it for fixed constants");
 }
 
+export function unprovableWithTime(name: string): ProofRefused {
+  const message = `with time, \`prove\` covers only invariants and claims about steps, and not \`${name}\``;
+  return refusal("E1320", message, "`everystep check` decides it for fixed durations, and for all time");
+}
+
 export function unknownRange(name: string): ProofRefused {
   const message = `the range of \`${name}\` cannot be determined`;
   return refusal(

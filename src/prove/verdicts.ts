@@ -2,11 +2,12 @@ import { present } from "../base/present.js";
 import type { Source, Span } from "../base/source.js";
 import { selectClaims } from "../check/select-claims.js";
 import type { Model } from "../steps/model.js";
+import { assumeWholeTicks } from "../steps/time/time.js";
 import type { Sizes } from "./check/every.js";
 import { isProvable } from "./check/obligations.js";
-import { unprovableClaim, unprovableLinearizable } from "./errors.js";
+import { unprovableClaim, unprovableLinearizable, unprovableWithTime } from "./errors.js";
 import { checkedClaims } from "./progress/select.js";
-import { type ClaimProof, type ProofResult, type ProofVerdict, worstOf } from "./result.js";
+import { type ClaimProof, type ProofResult, type ProofVerdict, provedIn, worstOf } from "./result.js";
 import { scopeOf } from "./scope.js";
 
 /** What gets a verdict: a claim by its index, or the absence of errors. */
@@ -41,6 +42,7 @@ export class Verdicts {
     const wanted = [...new Set([...chosen, ...premises])];
     const other = names?.find((name) => !argued.includes(name) && !wanted.some((claim) => this.nameOf(claim) === name));
     const objects = model.claims.filter(({ linearizable }) => linearizable).map(({ name }) => name);
+    if (other !== undefined && model.proof?.deadlines) throw unprovableWithTime(other);
     if (other !== undefined) throw objects.includes(other) ? unprovableLinearizable(other) : unprovableClaim(other);
     this.selected = wanted.length + argued.length > 0 ? wanted : provable(model.claims.keys());
     // A proof only that there are no errors would look like one of the claim.
@@ -109,7 +111,7 @@ export class Verdicts {
     return {
       spec: model.name,
       file: model.source.name,
-      remarks: [],
+      remarks: assumeWholeTicks(model, provedIn({ claims })),
       model: model.chosen?.name || undefined,
       ...scopeOf(model, sizes),
       status: worstOf([...claims, errors]).status,

@@ -279,7 +279,7 @@ function constantEndingAt(end: number, model: Model | undefined): unknown {
 /** An error that the spec has with fixed constants comes before those that only symbolic constants cause. */
 function lowerChosen(typed: TypedSpec, { spec, model }: Chosen, source: Source, every?: readonly string[]): Lowered {
   const memory = memoryChoiceOf(model);
-  const refusal = findRefusalOfTime(typed.resolved, memory, every);
+  const refusal = findRefusalOfTime(typed.resolved, memory);
   if (refusal !== undefined) return { model: undefined, diagnostics: [refusal] };
   if (memory !== undefined && every !== undefined) {
     const whole = findWholeModel(spec, source, model?.name.text);

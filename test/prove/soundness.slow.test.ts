@@ -51,8 +51,8 @@ it("proves no expected failure", LONG, () => {
     const compile = createCompiler(textOf(file), { name: file, read: readerFor(file) });
     for (const name of compile({}).models) {
       const compiled = compile({ model: name, every: [] });
-      // A proof refuses a model with `memory` or time.
-      if (compiled.diagnostics.some(({ code }) => code === "E0621" || code === "E0546")) continue;
+      // A proof refuses a model with `memory`.
+      if (compiled.diagnostics.some(({ code }) => code === "E0621")) continue;
       const model = present(compiled.model);
       const failing = present(model.chosen).expectations.flatMap((each) => (each.kind === "fails" ? [each.claim] : []));
       const claims = provableClaims(model).filter((claim) => failing.includes(present(model.claims[claim]).name));

@@ -1,4 +1,3 @@
-import { joinList } from "../../base/diagnostic.js";
 import { excerptOf } from "../../engine/outline.js";
 import { isInGroup, type Remark, remarkOn, subjectOf, withoutRemarks, withRemarks } from "../../engine/remark.js";
 import type { Amendment, Doubt, Question } from "../../engine/remarks/doubt.js";
@@ -6,7 +5,7 @@ import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
 import { TICKS } from "../../steps/names/time.js";
 import { TICK } from "../../steps/time/tick.js";
-import { withHalfTicks } from "../../steps/time/time.js";
+import { assumeWholeTicks, withHalfTicks } from "../../steps/time/time.js";
 import { faultsOf, hasPassed, listAskedClaims } from "../shared/claims.js";
 
 /*
@@ -18,16 +17,7 @@ import { faultsOf, hasPassed, listAskedClaims } from "../shared/claims.js";
 const MIN_STATES = 100_000;
 
 export const halfTicks: Doubt<Model> = {
-  assumptions({ time, channels, tree }, claims) {
-    if (time === undefined || claims.length === 0) return [];
-    const clauses = time.deadlines.map((each) =>
-      channels.some(({ delay }) => delay?.name === each.name)
-        ? `that \`${each.name}\` delivers within ${each.ticks}`
-        : `that ${each.name} happens within ${each.ticks}`,
-    );
-    const message = `assumes ${joinList([...new Set(clauses)]) || "nothing about how soon a step happens"}`;
-    return [remarkOn("whole ticks", { claims, span: tree.spec.name.span, message })];
-  },
+  assumptions: assumeWholeTicks,
   // If nothing ages, time passes without a step.
   review: (result, { model }) =>
     withoutRemarks(result, (each) => isInGroup("finding", each) && subjectOf(each) === TICK && !!model.time),

@@ -20,7 +20,9 @@ export function partialSearchOf(result: CheckResult, constants: readonly NamedVa
 /** A proof has its own assumptions, and its own caveat on crashes. */
 function allOf({ counts, remarks }: CheckResult, constants: readonly NamedValue[]): SmallSearch {
   const isOfProof = (each: Remark): boolean =>
-    isInGroup("assumption", each) || (isInGroup("caveat", each) && caveatCodeOf(each) !== "hidden race");
+    each.code === "whole ticks" ||
+    isInGroup("assumption", each) ||
+    (isInGroup("caveat", each) && caveatCodeOf(each) !== "hidden race");
   return withoutRemarks({ constants, states: counts.states, remarks }, isOfProof);
 }
 

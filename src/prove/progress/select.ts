@@ -13,6 +13,8 @@ export function checkedClaims(model: Model): readonly number[] {
  * that the model expects to be proved, and those with a block that it checks.
  */
 export function arguedClaims(model: Model, names: readonly string[] = []): readonly string[] {
+  // The rule knows neither that time goes on, nor that a tick which changes nothing hides no deadlock.
+  if (model.proof?.deadlines) return [];
   const deadlock = meansDeadlock(DEADLOCK, model) ? [DEADLOCK] : [];
   const possible = [...model.claims.filter(({ kind }) => kind === "property").map(({ name }) => name), ...deadlock];
   if (names.length > 0) return possible.filter((name) => names.includes(name));

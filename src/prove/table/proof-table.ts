@@ -6,6 +6,7 @@ import { withRemarks } from "../../engine/remark.js";
 import { remarksOnCaveat } from "../../engine/remarks/caveat.js";
 import type { Trace } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
+import { assumeWholeTicks } from "../../steps/time/time.js";
 import { type TransitionSource, transitionSources } from "../../typed/interpreter/semantics/successors.js";
 import { type Sizes, sizesOf } from "../check/every.js";
 import { isProvable, isStatePremise } from "../check/obligations.js";
@@ -20,6 +21,7 @@ import { Problem, type ProofInput, ProofRefused, type Size } from "../problem.js
 import { explainFlaw } from "../progress/explain.js";
 import { proveClaims } from "../prove.js";
 import type { ProofVerdict } from "../result.js";
+import { provedIn } from "../result.js";
 import { scopeOf, withSize } from "../scope.js";
 import { proverOfEdits, SPARE_WORK } from "../second-proof.js";
 import type { Solver } from "../solver/session.js";
@@ -216,7 +218,8 @@ class TableMaker {
     } catch (error) {
       if (!(error instanceof OutOfTime)) throw error;
     }
-    return { ...table, ...boundedChannelsOf(model), smallSearch: search && restrictTo(claims, search) };
+    const remarks = assumeWholeTicks(model, provedIn({ claims }));
+    return { ...table, ...boundedChannelsOf(model), remarks, smallSearch: search && restrictTo(claims, search) };
   }
 
   /** Leaves all unfinished cells undecided. */

@@ -2,7 +2,7 @@ import { present } from "../../base/present.js";
 import { isInternal } from "../../engine/scopes.js";
 import { catchFault } from "../../engine/transition-system.js";
 import { componentsOf } from "../../engine/types.js";
-import type { Model } from "../../steps/model.js";
+import { type Model, withTree } from "../../steps/model.js";
 import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
@@ -49,10 +49,11 @@ export class Survey {
   readonly #cuts: readonly string[];
   readonly #declared: ReadonlySet<string>;
 
-  constructor(model: Model, { general, limits, isWide = false, hasLists = false }: VocabularyOptions) {
+  constructor(proved: Model, { general, limits, isWide = false, hasLists = false }: VocabularyOptions) {
+    const model = withTree(proved.proof?.written ?? proved);
     this.hasLists = hasLists;
     this.model = model;
-    this.program = programOf(model);
+    this.program = programOf(proved);
     this.order = orderOf(model);
     this.flow = new Flow(model);
     this.isGeneral = general !== undefined;
@@ -60,7 +61,7 @@ export class Survey {
     this.#declared = declaredNames(model);
     for (const { set } of this.order.sorted(model.processes)) if (set !== undefined) this.#addSet(set);
     for (const slot of this.order.positions(model.variables)) {
-      const variable = present((general ?? model).variables[slot]);
+      const variable = present((general?.proof?.written ?? general ?? model).variables[slot]);
       if (isInternal(variable)) continue;
       const { type, role } = variable;
       const sort = this.flow.variable(slot);

@@ -137,6 +137,7 @@ export function checkBounds(context: Context): void {
     reportErrorsOfBounds(bound, context, () => {
       const ticks = evaluateBound(bound, context);
       if (ticks < 1) throw new ConstantError(deadlineTooShort(bound.span, ticks));
+      context.symbolic?.require(1, context.symbolic.boundOf(bound, context), bound.span, context);
     });
 }
 

@@ -3,12 +3,15 @@ import { readsState } from "../../typed/ir/analysis/levels.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
 import type { Binder, Block, Deadline, Expr, Statement, Stepper, Type } from "../../typed/ir/ir.js";
 import { memberBinders } from "../../typed/ir/steps.js";
-import { BOOL, patternOf } from "../../typed/ir/terms.js";
+import { combineBounds } from "../../typed/ir/symbolic-bounds.js";
+import { BOOL, INT, patternOf } from "../../typed/ir/terms.js";
 import { namesOfBinders } from "../../typed/ir/visit.js";
 import type { Builder, Callable } from "../memory/terms.js";
 import { readsOf } from "../reduce/live-locals.js";
 import { Refusal } from "./errors.js";
 import { type Guards, isFalse } from "./guards.js";
+import { atLeast } from "./instants.js";
+import { NOW_SLOT, ticksOf } from "./lower.js";
 
 /*
  * Each bounded instance of an action or a process counts the ticks since it was last disabled or took a step. The
@@ -32,6 +35,10 @@ export class Actor {
       const steps = process.labels.map((each, label) => ({ ...each, label, body: withoutCrash(each.body) }));
       [this.binders, this.steps] = [memberBinders(process), steps.slice(0, -1)];
     }
+  }
+
+  is(kind: "action" | "process", index: number): boolean {
+    return Object.entries(this.stepper).some(([key, at]) => key === kind && at === index);
   }
 
   /** Returns the running instance as one value; undefined if there is only one. */
@@ -94,7 +101,10 @@ export class Counter {
     this.#isReady = t.define(key ? [key.type] : [], (value) =>
       pattern ? t.renamed(t.node("let", BOOL, { pattern, value, body })) : body,
     );
-    const of: Type = { kind: "range", low: 1, high: Math.max(...this.deadlines.map(({ ticks }) => ticks)) };
+    const high = Math.max(...this.deadlines.map(({ ticks }) => ticks));
+    const bounds = this.deadlines.map(({ ticks, ticksBound }) => ticksBound ?? ticks);
+    const highBound = bounds.reduce((one, other) => combineBounds("max", one, other));
+    const of: Type = { kind: "range", low: 1, high, ...(highBound !== high && { highBound }) };
     this.#count = { kind: "option", of };
     const type: Type = key ? { kind: "function", key: key.type, value: this.#count } : this.#count;
     this.slot = t.variable("waited", type, key ? t.emptyMap(type) : t.none(of)).slot;
@@ -107,9 +117,22 @@ export class Counter {
     const { actor } = this;
     const t = this.#t;
     const cases = actor.steps.flatMap((step) =>
-      step.within ? actor.at(step, t.equal(this.#get(actor.key()), t.number(step.within.ticks))) : [],
+      step.within ? actor.at(step, t.atMost(ticksOf(step.within, t), this.#waited(actor.key()))) : [],
     );
     return actor.some(t.join("or", ...cases));
+  }
+
+  /** Returns the last instant at which an instance can take its step, or `none` if no bound applies to it now. */
+  deadlineOf(key: Expr | undefined, type: Type): Expr {
+    const t = this.#t;
+    const bound = this.actor.steps.reduce(
+      (other, step) =>
+        step.within ? t.if(this.actor.at(step, t.truth(true), key), ticksOf(step.within, t), other) : other,
+      t.number(0),
+    );
+    const left = t.node("arithmetic", INT, { operator: "-", left: bound, right: this.#waited(key) });
+    const then = t.plus(t.place({ slot: NOW_SLOT, path: [] }), atLeast(0, left, t));
+    return t.node("if", type, { condition: key ? this.#isReady(key) : this.#isReady(), then, else: t.none(INT) });
   }
 
   /** Restarts the count of the running instance. */
@@ -129,10 +152,7 @@ export class Counter {
   /** Counts a tick for the enabled instances. */
   raise(): Block {
     const t = this.#t;
-    return this.#forEach((key, isReady) => {
-      const next = t.plus(t.node("require", t.number(0).type, { operand: this.#get(key) }), t.number(1));
-      return t.branch(isReady, [this.#put(key, t.if(this.#isZero(key), t.number(1), next))]);
-    });
+    return this.#forEach((key, isReady) => t.branch(isReady, [this.#put(key, t.plus(this.#waited(key), t.number(1)))]));
   }
 
   #forEach(write: (key: Expr | undefined, isReady: Expr) => Statement): Block {
@@ -142,6 +162,11 @@ export class Counter {
     const isPlain = binders.length === 1 && binders[0]?.patterns.map(({ kind }) => kind).join() === "binding";
     const [binder, key] = t.each(t.renamed(isPlain ? present(binders[0]).set : t.collect(binders, own)));
     return [t.statement("for", { binders: [binder], body: [write(key, this.#isReady(key))] })];
+  }
+
+  #waited(key: Expr | undefined): Expr {
+    const t = this.#t;
+    return t.if(this.#isZero(key), t.number(0), t.node("require", INT, { operand: this.#get(key) }));
   }
 
   #isZero(key: Expr | undefined): Expr {

@@ -69,6 +69,11 @@ const REFUSALS = {
     "`within` bounds no branch that receives, and there is no other one here",
     "remove it. If the real system handles each message in time, give the channel a bound: `, delay 2`",
   ],
+  noDeadline: [
+    "E0544",
+    "only one instance of an action or a process with `within` has a deadline",
+    "give the step a `within`, and name each of its parameters, as in `deadline of Send(1, n)`",
+  ],
   changingParameters: [
     "E0544",
     "an action with `within` needs parameters from constant sets",
@@ -95,7 +100,6 @@ const REFUSALS = {
     "a timed spec cannot have `memory`",
     "remove the line, and give each access a label of its own",
   ],
-  inProof: ["E0546", "a timed spec cannot be proved", "run `everystep check`, which covers all time at one size"],
   fairLoss: [
     "E0546",
     "a `fair lossy` channel can have neither instants nor a `delay`",

@@ -9,6 +9,7 @@ import { whyOrderMatters } from "../../typed/symmetry/loop-order.js";
 import type { Builder } from "../memory/terms.js";
 import { readsOf } from "../reduce/live-locals.js";
 import { Refusal } from "./errors.js";
+import { isOverdue } from "./messages.js";
 
 /*
  * Says when a step is enabled, as a plain expression: `enabled` would rule out renumbering. A guard has to be exact. If
@@ -178,8 +179,8 @@ export class Guards {
       return this.both(t.less(length, t.number(max)), after());
     }
     const accepts = (offered: Expr): Expr => {
-      const isOverdue = () => this.both(t.equal(t.field(offered, 1), t.number(0)), after("any"));
-      const body = delay && past.sought === "overdue" ? this.any([isOverdue(), after()]) : after();
+      const isLate = () => this.both(isOverdue(offered, t), after("any"));
+      const body = delay && past.sought === "overdue" ? this.any([isLate(), after()]) : after();
       return t.ifMatches(offered, statement.pattern, body, t.truth(false));
     };
     if (ORDERS[order].isQueue)

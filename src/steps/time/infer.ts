@@ -35,6 +35,7 @@ import {
   partOf,
   type Shape,
   shapeOf,
+  shifted,
   signed,
   UNORDERED,
   widened,
@@ -372,7 +373,7 @@ export class Inference {
       case "enabled":
       case "taken":
         for (const child of childrenOf(expr)) this.#plain(child);
-        return undefined;
+        return "isDeadline" in expr ? shifted(PRESENT, { ...ALL_INTS, low: 0 }) : undefined;
     }
   }
 

@@ -1,8 +1,12 @@
 import type * as ir from "../../typed/ir/ir.js";
 import { INT } from "../../typed/ir/terms.js";
+import { ConstantError } from "../lower/bounds.js";
 import type { Context } from "../lower/context.js";
+import { lowerValue } from "../lower/expressions.js";
+import type { Builder } from "../memory/terms.js";
 import { isTimed } from "../names/time.js";
 import type * as ast from "../syntax/ast.js";
+import { refusalOf } from "./errors.js";
 
 /* Lowers `now` to a variable that no step changes, and evaluates the bounds. time.ts then lets time pass. */
 
@@ -38,5 +42,18 @@ export function lowerWithin(name: string, { within }: { readonly within?: ast.Ex
 }
 
 export function lowerDeadline(name: string, bound: ast.Expr, context: Context): ir.Deadline {
-  return { name, ticks: context.evaluateBound(bound), span: bound.span };
+  const { ticksBound } = context.symbolicMember("ticksBound", bound);
+  const symbolic = ticksBound && { ticksBound, value: lowerValue(bound, context) };
+  return { name, ticks: context.evaluateBound(bound), ...symbolic, span: bound.span };
+}
+
+/** Returns the bound as an expression. */
+export function ticksOf({ ticks, value }: ir.Deadline, t: Builder): ir.Expr {
+  return value ? t.renamed(value) : t.number(ticks);
+}
+
+/** Returns a stand-in for `deadline of A`, which tick.ts replaces. */
+export function lowerDeadlineOf(step: ir.StepReference, node: Pick<ir.Expr, "type" | "span">, { typed }: Context) {
+  if (!isTimed(typed.resolved)) throw new ConstantError(refusalOf("noDeadline", node.span));
+  return { kind: "enabled", ...node, step, isDeadline: true } as const;
 }

@@ -2,8 +2,17 @@ import { present } from "../../base/present.js";
 import { type Channel, componentsOf, type Expr, type Statement, type Type, type Variable } from "../../typed/ir/ir.js";
 import { INT, WILDCARD } from "../../typed/ir/terms.js";
 import type { Builder } from "../memory/terms.js";
+import { NOW_SLOT, ticksOf } from "./lower.js";
 
-/* A message of a channel with `delay` is stored with its countdown. Expressions of the spec see it without that. */
+/*
+ * A message of a channel with `delay` is stored with its countdown. Expressions of the spec see it without that.
+ * In a proof, it has the instant at which it is overdue instead, so that no tick changes a mailbox.
+ */
+
+export function isOverdue(pair: Expr, t: Builder): Expr {
+  const due = t.field(pair, 1);
+  return t.model.proof ? t.atMost(due, t.place({ slot: NOW_SLOT, path: [] })) : t.equal(due, t.number(0));
+}
 
 export function writtenMessageOf({ message, delay }: Channel): Type {
   return delay ? present(componentsOf(message)[0]) : message;
@@ -22,7 +31,7 @@ export class Countdowns {
     this.channels = t.model.channels.map((channel) => {
       const { slot, message, delay } = channel;
       if (delay === undefined) return channel;
-      const items = [message, { kind: "range", low: 0, high: delay.ticks }] as const;
+      const items = [message, t.model.proof ? INT : ({ kind: "range", low: 0, high: delay.ticks } as const)];
       const pair: Type = { kind: "tuple", items, ...(isHidden && { isShownAsFirst: true }) };
       const withPairs = (type: Type): Type =>
         type.kind === "function" ? { ...type, value: withPairs(type.value) } : ({ ...type, of: pair } as Type);
@@ -37,9 +46,10 @@ export class Countdowns {
     if (!("channel" in statement)) return statement;
     const { delay, message } = present(this.channels[statement.channel]);
     if (!delay) return statement;
-    if (statement.kind === "send")
-      return { ...statement, message: t.node("tuple", message, { items: [statement.message, t.number(delay.ticks)] }) };
-    return { ...statement, pattern: { kind: "tuple", items: [statement.pattern, WILDCARD] } };
+    if (statement.kind === "receive")
+      return { ...statement, pattern: { kind: "tuple", items: [statement.pattern, WILDCARD] } };
+    const due = t.model.proof ? t.plus(t.place({ slot: NOW_SLOT, path: [] }), ticksOf(delay, t)) : ticksOf(delay, t);
+    return { ...statement, message: t.node("tuple", message, { items: [statement.message, due] }) };
   }
 
   /** The parts of the expression are already rewritten. The common reads need no order, so symmetry can stay. */

@@ -1,6 +1,7 @@
 import { present } from "../../base/present.js";
 import { isTemporary } from "../../typed/ir/analysis/scopes.js";
-import type { Access, Action, Block, Deadline, Expr, Statement } from "../../typed/ir/ir.js";
+import type { Access, Action, Block, Deadline, Expr, ExprNode, Statement } from "../../typed/ir/ir.js";
+import { replaceExprs } from "../../typed/ir/replace.js";
 import { BOOL } from "../../typed/ir/terms.js";
 import { replaceStatements } from "../../typed/ir/visit.js";
 import { slotsWrittenIn } from "../../typed/program/program.js";
@@ -8,6 +9,7 @@ import { alwaysInvariants } from "../always-invariants.js";
 import { Builder, blockOf, type Callable } from "../memory/terms.js";
 import type { Model } from "../model.js";
 import { Actor, Counter } from "./counters.js";
+import { Refusal } from "./errors.js";
 import { Guards, isFalse } from "./guards.js";
 import { aged, atLeast, hasInstants, type Spans } from "./instants.js";
 import { NOW_SLOT } from "./lower.js";
@@ -49,7 +51,7 @@ export function withTick(model: Model, clock: Clock): { model: Model; deadlines:
     says: undefined,
     span: t.span,
   };
-  const claims = isDue ? withPremise(model, isDue, t) : model.claims;
+  const claims = isDue && !model.proof ? withPremise(model, isDue, t) : model.claims;
   const { actions, processes } = withCounting(counters, t);
   const losses = model.steppers.filter(({ kind }) => kind === "lose");
   const steppers = [
@@ -61,7 +63,19 @@ export function withTick(model: Model, clock: Clock): { model: Model; deadlines:
     ...counters.flatMap((each) => each.deadlines),
     ...model.channels.flatMap(({ delay }) => delay ?? []),
   ];
-  return { model: t.complete({ ...model, actions: [...actions, tick], processes, steppers, claims }), deadlines };
+  const ticking = t.complete({ ...model, actions: [...actions, tick], processes, steppers, claims });
+  const whole = replaceExprs(ticking, "enabled", (use) => (use.isDeadline ? deadlineOf(use, counters, t) : use));
+  return { model: { ...whole, bindings: t.bindings }, deadlines };
+}
+
+function deadlineOf({ step, type, span }: ExprNode<"enabled">, counters: readonly Counter[], t: Builder): Expr {
+  const counter = counters.find(({ actor }) => actor.is(step.kind, step.index));
+  const patterns = counter?.actor.binders.flatMap((binder) => binder.patterns) ?? [];
+  if (!counter || patterns.some(({ kind }, at) => kind !== "binding" || !step.arguments[at]))
+    throw new Refusal("noDeadline", { span });
+  const values = step.arguments.map((each) => present(each));
+  const key = values.length > 1 ? t.tuple(...values) : values[0];
+  return t.at(span, () => (key ? t.let(key, (name) => counter.deadlineOf(name, type)) : counter.deadlineOf(key, type)));
 }
 
 /** Returns the indices of the claims that depend on fairness. */
@@ -97,9 +111,7 @@ function withPremise(model: Model, isDue: Callable, t: Builder): Model["claims"]
 function withCounting(counters: readonly Counter[], t: Builder): Pick<Model, "actions" | "processes"> {
   const { model } = t;
   const endOf = (kind: "action" | "process", index: number, written: readonly number[]): Block => [
-    ...counters.flatMap((each) =>
-      Object.entries(each.actor.stepper).some(([key, at]) => key === kind && at === index) ? each.clear() : [],
-    ),
+    ...counters.flatMap((each) => (each.actor.is(kind, index) ? each.clear() : [])),
     ...counters.flatMap((each) => (written.some((slot) => each.reads.has(slot)) ? each.settle() : [])),
   ];
   const actions = model.actions.map((action, index) => ({
@@ -127,16 +139,16 @@ function withCounting(counters: readonly Counter[], t: Builder): Pick<Model, "ac
   return { actions, processes };
 }
 
-/** A tick that changes nothing is no step, so that it hides no deadlock. */
+/** A tick that changes nothing is no step, so that it hides no deadlock. In a proof, each tick is a step. */
 function passing(counters: readonly Counter[], { spans, isReal }: Clock, t: Builder): Block {
-  const { variables, channels, processes } = t.model;
+  const { variables, channels, processes, proof } = t.model;
   const [now, one] = [t.place({ slot: NOW_SLOT, path: [] }), t.number(1)];
   const later = (value: Expr): Expr => (isReal ? value : aged(value, one, spans, t));
   const areAtFloors: Expr[] = [];
   const ageing = variables.flatMap((variable, slot): Block => {
     const { role, type } = variable;
     const channel = role.kind === "channel" ? channels[role.channel] : undefined;
-    if (slot === NOW_SLOT || isTemporary(variable) || !(hasInstants(type) || channel?.delay)) return [];
+    if (proof || slot === NOW_SLOT || isTemporary(variable) || !(hasInstants(type) || channel?.delay)) return [];
     const keys = channel?.key
       ? t.domain(channel.key)
       : role.kind === "local"
@@ -162,10 +174,11 @@ function passing(counters: readonly Counter[], { spans, isReal }: Clock, t: Buil
   const slots = [...new Set(slotsWrittenIn(changes, t.model))];
   const moved = isReal ? [...slots, NOW_SLOT] : slots;
   const settling = counters.flatMap((each) => (moved.some((slot) => each.reads.has(slot)) ? each.settle() : []));
+  if (isReal) changes.push(t.statement("assign", { slot: NOW_SLOT, path: [], value: t.plus(now, one) }));
+  if (proof) return [...changes, ...settling];
   return blockOf((out) => {
     const isSame = slots.map((slot) => t.equal(t.bind(t.place({ slot, path: [] }), out), t.place({ slot, path: [] })));
     if (isReal) isSame.push(t.bind(t.all(areAtFloors), out));
-    if (isReal) changes.push(t.statement("assign", { slot: NOW_SLOT, path: [], value: t.plus(now, one) }));
     out.push(...changes, ...settling, t.statement("when", { condition: t.not(t.all(isSame)), isSilent: true }));
   });
 }

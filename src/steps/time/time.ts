@@ -1,9 +1,11 @@
-import type { Diagnostic } from "../../base/diagnostic.js";
+import { type Diagnostic, joinList } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import { hasAbstractFairness } from "../../engine/outline.js";
-import type { Expr, Statement, Type } from "../../typed/ir/ir.js";
+import { type Remark, remarkOn } from "../../engine/remark.js";
+import type { Expr, ProofParts, Statement, Type } from "../../typed/ir/ir.js";
 import { replaceParts } from "../../typed/ir/replace.js";
+import { printBound } from "../../typed/ir/symbolic-bounds.js";
 import { INT } from "../../typed/ir/terms.js";
 import type { Rewritten } from "../memory/memory.js";
 import { Builder } from "../memory/terms.js";
@@ -14,7 +16,7 @@ import { findFairCopies, withCopiesMarked } from "./copies.js";
 import { Refusal, refusalOf } from "./errors.js";
 import { Inference } from "./infer.js";
 import { clamped, floorOf, hasInstants, hasInstantsAsKeys, instantsIn, placeOf, type Spans } from "./instants.js";
-import { hasNow } from "./lower.js";
+import { hasNow, NOW_PLACE, NOW_SLOT } from "./lower.js";
 import { Countdowns } from "./messages.js";
 import { FAR } from "./shapes.js";
 import { type Clock, TICK, withTick } from "./tick.js";
@@ -39,7 +41,8 @@ const UNUSED = { low: 0, high: 0 };
 /** Returns a model without time as it is. */
 export function withTime(model: Model, queries?: Queries): Rewritten {
   try {
-    return { model: hasNow(model) ? rewrite(model, queries) : model, diagnostics: [] };
+    if (!hasNow(model)) return { model, diagnostics: [] };
+    return { model: model.proof ? rewriteForProof(model, model.proof) : rewrite(model, queries), diagnostics: [] };
   } catch (error) {
     if (error instanceof Refusal) return { model: undefined, diagnostics: [error.diagnostic] };
     throw error;
@@ -71,19 +74,40 @@ export function withRealNow(stored: Model): Model {
   return { ...withCopiesMarked(model, time.copies), time: { ...time, isReal: true } };
 }
 
-/** Finds what rules out time before the spec is lowered. `every` is present in a proof. */
+/** Returns what a check or a proof of these claims assumes about time. */
+export function assumeWholeTicks({ time, proof, channels, tree }: Model, claims: readonly string[]): Remark[] {
+  const deadlines = (time ?? proof)?.deadlines;
+  if (deadlines === undefined || claims.length === 0) return [];
+  const clauses = deadlines.map(({ name, ticks, ticksBound }) => {
+    const step = channels.some(({ delay }) => delay?.name === name) ? `\`${name}\` delivers` : `${name} happens`;
+    return `that ${step} within ${printBound(ticksBound ?? ticks)}`;
+  });
+  const message = `assumes ${joinList([...new Set(clauses)]) || "nothing about how soon a step happens"}`;
+  return [remarkOn("whole ticks", { claims, span: tree.spec.name.span, message })];
+}
+
+/** Finds what rules out time before the spec is lowered. */
 export function findRefusalOfTime(
   resolved: ResolvedSpec,
   memory: { readonly span: Span } | undefined,
-  every: readonly string[] | undefined,
 ): Diagnostic | undefined {
   const [refining] = [...resolved.abstracts].find(([, abstract]) => isTimed(abstract)) ?? [];
   if (refining) return refusalOf("timedAbstract", refining.span);
   const tick = resolved.globals.get(TICK);
   const isStep = tick?.kind === "action" || tick?.kind === "process";
-  if (!(memory || every || isStep) || !isTimed(resolved)) return undefined;
-  if (isStep) return refusalOf("namedTick", present(declarationSpan(tick)));
-  return memory ? refusalOf("withMemory", memory.span) : refusalOf("inProof", resolved.spec.name.span);
+  if (isStep && isTimed(resolved)) return refusalOf("namedTick", present(declarationSpan(tick)));
+  return memory && isTimed(resolved) ? refusalOf("withMemory", memory.span) : undefined;
+}
+
+/** Returns a model without `time`, in which `now` is a variable like any other. Durations can stay symbolic. */
+function rewriteForProof(original: Model, proof: ProofParts): Model {
+  const { scope, ...now } = present(original.variables[NOW_SLOT]);
+  // A spec with a `now` of its own cannot name this one.
+  const written =
+    now.name === NOW_PLACE ? { ...original, variables: original.variables.with(NOW_SLOT, now) } : original;
+  const clock = { spans: new Map(), isReal: true };
+  const { model, deadlines } = withTick(withStores(written, clock), clock);
+  return { ...model, proof: { ...proof, deadlines, written } };
 }
 
 function rewrite(original: Model, queries?: Queries): Model {
@@ -128,7 +152,7 @@ function spansOfCopy(copy: Model, searched: Model): Spans {
 /** Clamps each stored instant to its floor, and gives the delayed messages their countdowns. */
 function withStores(model: Model, { spans, isReal }: Clock): Model {
   const t = new Builder(model, model.tree.spec.name.span);
-  const countdowns = new Countdowns(t, { isHidden: isReal });
+  const countdowns = new Countdowns(t, { isHidden: isReal && !model.proof });
   const inExpr = (expr: Expr): Expr => {
     if (expr.kind === "check" && !isReal) return clamped(expr.operand, expr.type, spans, t) ?? expr;
     // Outside its call, a local stays at its floor.

@@ -85,7 +85,7 @@ function inferKind(t: Inference, e: ast.Expr, hint: Type | undefined): Type {
     case "enabled":
     case "taken":
       checkStep(t, e.step);
-      return BOOL;
+      return "isDeadline" in e ? { kind: "option", of: INT } : BOOL;
     case "suffix":
       return inferSuffix(t, e);
     case "index":

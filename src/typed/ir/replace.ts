@@ -5,7 +5,7 @@ import type { Expr, ExprNode, Model } from "./ir.js";
 const FOREIGN = ["span", "source", "tree", "abstract"];
 
 /** Replaces each expression of one kind, inner ones first. */
-export function replaceExprs<M extends Model, K extends "constant" | "at">(
+export function replaceExprs<M extends Model, K extends "constant" | "at" | "enabled">(
   model: M,
   kind: K,
   replace: (expr: ExprNode<K>) => Expr,

@@ -26,7 +26,13 @@ export function printBound(bound: Bound): string {
 }
 
 /** The member with the concrete number, for each member that holds a `Bound`. */
-export const BOUND_MEMBERS = { lowBound: "low", highBound: "high", maxBound: "max", sizeBound: "size" } as const;
+export const BOUND_MEMBERS = {
+  lowBound: "low",
+  highBound: "high",
+  maxBound: "max",
+  sizeBound: "size",
+  ticksBound: "ticks",
+} as const;
 
 /** True if the type or one of its parts depends on a symbolic constant. */
 export function hasSymbolicBound(type: Type): boolean {

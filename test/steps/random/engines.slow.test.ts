@@ -65,6 +65,9 @@ const OF_OBJECTS = /^(Linearizable(Head)?|OperationArm|ArmPick|Becomes|Returns|P
 /** ../memory/ tests these. */
 const OF_MEMORY = /^([Mm]emory|ModelLine$|ListedLabel$|AtomicMark$|undeclaredAtomic$)/;
 
+/** ../time/ tests these. */
+const OF_TIME = /^((Label)?Deadline(Of)?|ChannelOption_delay)$/;
+
 /** ../syntax/short-forms.gate.test.ts tests these forms. */
 const SHORT_FORMS = /^(Tail_notAt|Postfix_suffix|(Says|Other)?Reason|ReasonCondition)$/;
 
@@ -75,14 +78,15 @@ const OF_RUNS = /^([Rr]un|Lost(Key|Message)$|lineWord$|afterBlank$|symmetricValu
 const WRITTEN_OUT =
   /^(PartOf|Include|ModelBase|Variants_barred|Tail_is|IsWord|undeclaredIs|VariantPattern|Pattern_fields)$/;
 
-/** test/agenda/ladder/ and test/check/temporal/fair-loss.slow.test.ts test these. */
-const OF_CHECKS = /^(Expectation_bounded|RungBound|dimensionWord|ChannelOption_fair)$/;
+/** test/agenda/ladder/, test/cli/each/ and test/check/temporal/fair-loss.slow.test.ts test these. */
+const OF_CHECKS = /^(ModelSet|Expectation_bounded|RungBound|dimensionWord|ChannelOption_fair)$/;
 
 test("random specs use every rule of the grammar", () => {
   const specs = Array.from({ length: 1000 }, (_, at) => randomPiece(seeded(SEED + at)));
   const excused = [
     NOT_DRAWN,
     OF_MEMORY,
+    OF_TIME,
     OF_PROOFS,
     OF_REDUCTION,
     LOOKAHEAD,

@@ -20,6 +20,33 @@ channel d of bool max 2, lossy, delay 2
 done when true
 `;
 
+describe("`deadline of`", () => {
+  const SPEC = `spec T
+var next: time = now + 1
+action Beat within 2 { when now >= next  next := now + 3 }
+action Pair(i, j in 1..2) within 1 { when i < j }
+process P(i in 1..2) within 3 {
+  var deadline: time = now + 3
+  slow: deadline := now + 1
+  fast within 1: deadline := now + 3  goto slow
+}
+def latest = deadline of Beat
+`;
+
+  it.each([
+    ["latest == (if now >= next then next + 2 else none)", []],
+    ["forall i in 1..2: deadline of P(i) == P(i).deadline", []],
+    ["deadline of Pair(1, 2) != none and deadline of Pair(2, 1) == none", []],
+    ["latest != none => latest > now", ["I"]],
+  ])("is the last instant for a step: %s", async (claim, failures) => {
+    expect(failing(await checked(`${SPEC}invariant I: ${claim}`))).toEqual(failures);
+  });
+
+  it("is formatted as written", () => {
+    expect(format(new Source("t.steps", SPEC))).toEqual({ text: expect.stringContaining("= deadline of Beat\n") });
+  });
+});
+
 describe("a timed spec is refused", () => {
   it.each([
     ["action A { a := 3 }", "E0540 3"],
@@ -43,6 +70,12 @@ describe("a timed spec is refused", () => {
     ["action A { a := b + 1  b := a }", "E0543 b + 1"],
     ["action A within 1 { receive _ from d }", "E0544 1"],
     ["action A(k in 0..n) within 1 { n := k }", "E0544 0..n"],
+    ["action A { n := 1 }\ninvariant I: deadline of A == none", "E0544 deadline of A"],
+    [
+      "action A(i, j in 1..2) within 1 { n := i }\ninvariant I: deadline of A(1, _) == none",
+      "E0544 deadline of A(1, _)",
+    ],
+    ["process P(i in 1..2) within 1 { l: n := i }\ninvariant I: deadline of P(_) == none", "E0544 deadline of P(_)"],
     ["action A within 1 { when len(d) > 0  n := 1 }", "E0545 len(d) > 0"],
     ["action A { receive _ from d  receive _ from d }", "E0545 receive _ from d"],
     ["def f(k, t) = if k == 0 then now > t else f(k - 1, t)\ninvariant I: f(1, a)", "E0546 f(1, a)"],
@@ -52,8 +85,11 @@ describe("a timed spec is refused", () => {
     expect(errorsOf(HEAD + text)).toEqual([error]);
   });
 
-  it("by a proof, and as an abstract spec", () => {
-    expect(errorsOf(HEAD, { every: [] })).toEqual(["E0546 T"]);
+  it("for the deadline of a step, if it has no time", () => {
+    expect(errorsOf("spec T\naction A { skip }\ninvariant I: deadline of A == none")).toEqual(["E0544 deadline of A"]);
+  });
+
+  it("as an abstract spec", () => {
     const refining = 'spec R\nvar x: int = 0\nrefines A from "a.steps"';
     expect(errorsOf(refining, { read: () => "spec A\nvar x: time = now" })).toEqual(['E0546 refines A from "a.steps"']);
   });

@@ -63,7 +63,8 @@ export interface ExprOf {
     /** The names before the arguments of `Append(term: 1, leader: 2)`. */
     readonly fields?: readonly Name[];
   };
-  enabled: { readonly step: StepReference };
+  /** `deadline of A` reads what `enabled A` reads, and may stand in the same places. */
+  enabled: { readonly step: StepReference; readonly isDeadline?: true };
   taken: { readonly step: StepReference };
   /** `m[k]`; several keys are one tuple key. */
   index: { readonly target: Expr; readonly keys: readonly Expr[] };

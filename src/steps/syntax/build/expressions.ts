@@ -267,6 +267,9 @@ export const expressions: EverystepActionDict<Expr> = {
   Taken(_taken, step) {
     return exprNode(this, "taken", { step: stepReferenceOf(step) });
   },
+  DeadlineOf(_deadline, _of, step) {
+    return exprNode(this, "enabled", { step: stepReferenceOf(step), isDeadline: true });
+  },
   Enabled(_enabled, step) {
     return exprNode(this, "enabled", { step: stepReferenceOf(step) });
   },

@@ -31,7 +31,7 @@ function uncommentedDoc(expr: Expr, ctx: PrintContext): Doc {
       ];
     case "enabled":
     case "taken":
-      return [`${expr.kind} `, stepReferenceDoc(expr.step, ctx)];
+      return ["isDeadline" in expr ? "deadline of " : `${expr.kind} `, stepReferenceDoc(expr.step, ctx)];
     case "index":
       return [exprDoc(expr.target, ctx), keysDoc(expr.keys, { start: expr.target.span.end, end: expr.span.end }, ctx)];
     case "suffix":

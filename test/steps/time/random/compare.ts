@@ -1,4 +1,5 @@
 import { expect } from "vitest";
+import { present } from "../../../../src/base/present.js";
 import { checkClaims } from "../../../../src/check/check-claims.js";
 import { datumText } from "../../../../src/engine/datum-text.js";
 import { compile } from "../../../../src/steps/compile.js";
@@ -95,6 +96,13 @@ export function compareWithOracle(seed: number, walks: number): number {
   return Array.from({ length: walks }, () => walk(always, program, random, 40, text())).reduce(
     (sum, ticks) => sum + ticks,
   );
+}
+
+/** The model of a proof has another encoding of delays, and no floors. */
+export function compareProofWithOracle(seed: number): number {
+  const random = seeded(seed);
+  const { program, text } = acceptedSpec(random);
+  return walk(present(compile(text(), { every: [] }).model), program, random, 40, text());
 }
 
 /** The oracle also has the ticks that change nothing. The last statement of `Tick` is the one that drops them. */

@@ -1,0 +1,123 @@
+import { describe, expect, it } from "vitest";
+import { hasRemark } from "../../../src/engine/remark.js";
+import { prove } from "../../../src/prove/prove.js";
+import { formatScope } from "../../../src/prove/report/verdicts.js";
+import { proofTable } from "../../../src/prove/table/proof-table.js";
+import { AMPLE_SECONDS, testSolver } from "../../prove/support.js";
+import { textOf } from "../../support/models.js";
+import { compareProofWithOracle } from "./random/compare.js";
+import { checked, errorsOf, failing } from "./support.js";
+
+const solver = await testSolver();
+const FISCHER = textOf("specs/proofs/fischer.steps");
+
+const proofOf = (text: string, every: readonly string[], claims?: readonly string[]) =>
+  prove({ text }, solver, { every, claims, seconds: AMPLE_SECONDS });
+
+/** Only the written invariants may help. */
+const inductionOf = (text: string, ...every: string[]) =>
+  prove({ text }, solver, { every, seconds: AMPLE_SECONDS, isInductionOnly: true });
+
+describe("Fischer's lock", () => {
+  it("is proved for every Wait > Write, in whole ticks", async () => {
+    const result = await proofOf(FISCHER, ["N", "Write", "Wait"]);
+    expect(result.status).toBe("proved");
+    expect(formatScope(result)).toBe(" for every N >= 1, Write >= 1 and Wait > Write, in whole ticks");
+    expect(result.remarks.map(({ message }) => message)).toEqual(["assumes that P.write happens within Write"]);
+    expect(hasRemark(result.smallSearch ?? { remarks: [] }, "whole ticks")).toBe(false);
+  });
+
+  it("fails for Wait >= Write, with a tie", async () => {
+    const { claims } = await proofOf(FISCHER.replace("Wait > Write", "Wait >= Write"), ["Write", "Wait"], ["Mutex"]);
+    const [write, wait] = claims[0]?.constants?.map(({ value }) => value) ?? [];
+    expect([claims[0]?.status, write]).toEqual(["fails", wait]);
+  });
+
+  it("has its assumption in the table of the explorer", async () => {
+    const table = await proofTable({ text: FISCHER }, solver, { every: ["Write", "Wait"], seconds: AMPLE_SECONDS });
+    expect(formatScope(table)).toMatch(/Wait > Write, in whole ticks$/);
+  });
+
+  it.each(["Enters", "deadlock"])("is refused for %s", async (claim) => {
+    const text = `${FISCHER}property Enters: always eventually P(1) at cs`;
+    await expect(proofOf(text, ["Wait"], [claim])).rejects.toThrow("with time, `prove` covers only invariants");
+  });
+});
+
+describe("a symbolic duration", () => {
+  const WATCHDOG = `spec Watchdog
+    const Period = 3  const Late = 1  const Timeout = 5
+    assume Timeout > Period + Late and Late >= 0
+    var next: time = now
+    var heard: time = now
+    action Beat within Late { when now >= next  next := now + Period  heard := now }
+    invariant Accurate: now - heard < Timeout
+    invariant Soon: max(next, now - Late) <= heard + Period
+    invariant InTime: now >= next => deadline of Beat <= next + Late`;
+
+  it("is at least 1 if it is a bound, whatever the spec assumes", async () => {
+    expect(failing(await checked(WATCHDOG))).toEqual([]);
+    const result = await inductionOf(WATCHDOG, "Period", "Late", "Timeout");
+    expect([result.status, formatScope(result)]).toEqual(["proved", expect.stringContaining("Late >= 1")]);
+  });
+
+  it.each([
+    ["within", "action A within D { when not isDone  isDone := true }"],
+    [
+      "delay",
+      "channel c of bool max 1, delay D\ninit { send true to c }\naction A { receive _ from c  isDone := true }",
+    ],
+  ])("after `%s` does not keep the value of the model", async (_, steps) => {
+    const text = `spec T  const D = 2  var start: time = now  var isDone: bool = false  done when true
+      ${steps}
+      invariant Soon: now > start + 5 => isDone`;
+    expect(failing(await checked(text))).toEqual([]);
+    const { status, claims } = await proofOf(text, ["D"]);
+    expect([status, Number(claims[0]?.size) > 5]).toEqual(["fails", true]);
+  });
+
+  it("lets a message carry the end of a lease", async () => {
+    const text = `spec Lease  const Term = 4  const Delay = 2  type Client = 1..2
+      var expiry: time = now
+      var holder: Client = 1
+      var ends: Client -> time = [_: now]
+      channel grants: Client of time, lossy, delay Delay
+      action Grant(c in Client) { when now >= expiry  expiry := now + Term  holder := c  send expiry to grants[c] }
+      action Accept(c in Client) { receive t from grants[c]  ends[c] := t }
+      def limit(c) = if c == holder then max(expiry, now) else now
+      invariant OneLeader: not (now < ends[1] and now < ends[2])
+      invariant Covered: forall c in Client: ends[c] <= limit(c) and forall t in grants[c]: t <= limit(c)`;
+    expect(errorsOf(text)).toEqual([]);
+    expect((await inductionOf(text, "Term", "Delay")).status).toBe("proved");
+  });
+
+  it("gets found lemmas beside a delayed channel", async () => {
+    const text = `spec T  const D = 2  var next: time = now  var isBusy: bool = false  var isEarly: bool = false
+      channel c of bool max 1, delay D
+      action Ask { when not isBusy  isBusy := true  send true to c  next := now }
+      action Hear { receive _ from c  isEarly := not isBusy or now < next  isBusy := false }
+      invariant InOrder: not isEarly`;
+    const { status, lemmas } = await proofOf(text, ["D"]);
+    expect([status, lemmas?.text]).toEqual(["proved", expect.stringContaining("now")]);
+  });
+
+  it("cannot come from a symbolic set", () => {
+    const text = "spec T  const S: set of 1..3 = {1}  var n: 0..1 = 0  action A within size(S) { n := 1 - n }";
+    expect(errorsOf(text)).toEqual([]);
+    expect(errorsOf(text, { every: ["S"] })).toEqual([expect.stringMatching(/^E13/)]);
+  });
+});
+
+it("proves nothing from the room that a mailbox has in the model", async () => {
+  const text = `spec T  const Room = 1  var start: time = now  var sent: 0.. = 0  done when true
+    channel c of bool max Room
+    action Send within 1 { send true to c  sent += 1 }
+    invariant Counted: sent == len(c)
+    invariant Due: sent > 0 => deadline of Send == none`;
+  expect((await inductionOf(text, "Room")).status).not.toBe("proved");
+});
+
+it("gives a proof the steps of the oracle", () => {
+  const ticks = Array.from({ length: 20 }, (_, seed) => compareProofWithOracle(seed + 1));
+  expect(ticks.reduce((sum, count) => sum + count)).toBeGreaterThan(100);
+});
