@@ -141,6 +141,8 @@ export function describeCause(actor: IdleActor, { back }: Pick<Loop, "back">, is
   const [is, has, it] = isPlural ? ["are", "have", "them"] : ["is", "has", "it"];
   const lasting = back === undefined ? "" : " throughout the loop";
   const enabled = `${is} enabled${enabledIn === undefined ? lasting : ` in state ${enabledIn}`}`;
+  // A step that is interrupted without any fairness has a bound.
+  const rule = groups.length > 0 ? "weak fairness" : "`within`";
   switch (cause) {
     case "blocked":
       return `${is} blocked${lasting}`;
@@ -153,7 +155,7 @@ export function describeCause(actor: IdleActor, { back }: Pick<Loop, "back">, is
     }
     case "interrupted":
       if (step.isTick) return `${enabled}, but time may pass only in the states in which nothing ages`;
-      return `${enabled} but not in state ${state}, so weak fairness does not force ${it}`;
+      return `${enabled} but not in state ${state}, so ${rule} does not force ${it}`;
     case "unfair":
       return `${enabled}, but the spec has no fairness for ${isPlural ? "these steps" : "this step"}`;
     case "overtaken":

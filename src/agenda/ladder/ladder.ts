@@ -213,7 +213,8 @@ export class Ladder {
     const { idle } = search;
     const hasIdle = climb.rung !== undefined && listAxes(idle).length > 0;
     const remarks = listRemarksOfRung(doubted, search, this.model);
-    return { ...result, remarks, ...(hasIdle && { bounded: { ...result.bounded, idle } }) };
+    const { gaps } = doubted;
+    return { ...result, remarks, ...(gaps && { gaps }), ...(hasIdle && { bounded: { ...result.bounded, idle } }) };
   }
 
   /** Keeps of a rung's result only what is true of the spec: its violations and its witnesses. */

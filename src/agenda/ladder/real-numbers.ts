@@ -47,13 +47,14 @@ export class RealNumbers {
     await this.#climbTo(Math.max(FOR_DOUBTS.states, FOR_DOUBTS.share * renumbered.counts.states));
     const rung = climb.complete;
     const searched = rung && { ...withoutMarks(rung, ground.model), remarks: renumbered.remarks };
-    const { remarks } = searched ? await withDoubtsWithin(searched, rung, ground) : renumbered;
+    const { remarks, gaps } = searched ? await withDoubtsWithin(searched, rung, ground) : renumbered;
     // A limit that ends one of these searches changes no status.
     const named = remarks.map((each) => (each.code === "variant unfinished" ? { ...each, level: "caveat" } : each));
     const scope = rung ? `only runs with ${joinList(rung.conditions)} were` : "no run was";
     const message = `${scope} searched for ${joinList(sought)}: to choose these runs, bound \`numbers\` too`;
     const unexamined = remarkOn("doubts unexamined", { claims: [], span: NO_PLACE, message });
-    return withRemarks({ ...renumbered, remarks: named }, climb.end === "top" ? [] : [unexamined]);
+    const doubted = { ...renumbered, remarks: named, ...(gaps && { gaps }) };
+    return withRemarks(doubted, climb.end === "top" ? [] : [unexamined]);
   }
 
   /** Climbs until each of these claims has a witness, within a budget. */

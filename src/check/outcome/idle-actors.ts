@@ -143,7 +143,7 @@ function classify<S>(actor: SurveyedActor, survey: LoopSurvey<S>): Candidate | u
   return { actor, step, cause: "blocked", state, ...(actor.isUnfair && { lacksFairness: true }) };
 }
 
-function classifyEnabled<S>(actor: SurveyedActor, { enabledGroups, takenGroups }: LoopSurvey<S>): Candidate {
+function classifyEnabled<S>(actor: SurveyedActor, { engine, enabledGroups, takenGroups }: LoopSurvey<S>): Candidate {
   const enabled = [...actor.enabled];
   const groups = [...new Set(enabled.flatMap(([, each]) => [...each.groups]))];
   const starved = groups.filter((group) => !takenGroups.has(group));
@@ -151,7 +151,9 @@ function classifyEnabled<S>(actor: SurveyedActor, { enabledGroups, takenGroups }
     enabled.find(([, each]) => starved.some((group) => each.groups.has(group))) ?? present(enabled[0]);
   const [gap] =
     [...enabledGroups].find(([at, here]) => !actor.enabled.has(at) && starved.every((group) => !here.has(group))) ?? [];
-  if (starved.length > 0 && gap !== undefined)
+  const names = [step.name, `${step.name}.${step.from}`, step.from];
+  const isOnlyBounded = groups.length === 0 && engine.model.time?.deadlines.some(({ name }) => names.includes(name));
+  if ((starved.length > 0 || isOnlyBounded) && gap !== undefined)
     return { actor, step, cause: "interrupted", state: gap, enabledIn, groups: starved };
   const facts = { actor, step, state: enabledIn, ...(enabled.length < enabledGroups.size && { enabledIn }) };
   if (groups.length === 0) return { ...facts, cause: "unfair" };

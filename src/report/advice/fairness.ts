@@ -70,7 +70,9 @@ function adviseOnStrength(trace: Trace, { fairness, idle = [] }: Loop): string[]
     return [
       `Write \`fair+ process\`, or \`:+\` after a label, ${ONLY_IF} that other processes cannot always get ahead.`,
     ];
-  const [name] = idle.find(({ cause, step }) => cause === "interrupted" && !step.isTick)?.groups ?? [];
+  const [name] = idle.flatMap(({ cause, step, groups = [] }) =>
+    cause === "interrupted" && !step.isTick ? groups : [],
+  );
   if (name === undefined) return [];
   const strong = trace.language === "tla" ? "`SF_` in place of `WF_`" : "`strongly fair` or `fairness strong`";
   return [`Write ${strong} for ${sanitize(name)} ${ONLY_IF} that other steps cannot always get ahead.`];

@@ -102,9 +102,8 @@ export function withCopiesMarked(model: Model, copies: ReadonlySet<number>): Mod
 function gapOf(copy: string, model: Model): Gap {
   return {
     code: "old instant copied",
-    reason: `a fair branch may change nothing but an old instant, in \`${copy}\`, so it is not known whether it stutters`,
-    repair:
-      "Store `max(t, now - Limit)` in place of the instant t, with a Limit beyond each duration that it is compared with.",
+    reason: `a fair branch may change nothing but an old instant, in \`${copy}\`, so it may or may not stutter`,
+    repair: "Store `max(t, now - Limit)` in place of the instant t. Choose a Limit beyond all timeouts.",
     claims: livenessClaimsOf(model).map((at) => present(model.claims[at]).name),
   };
 }

@@ -52,7 +52,7 @@ const EXACT_ROUNDS = 3;
 export class Inference {
   readonly floors: Floors;
   readonly arithmetic: Arithmetic;
-  /** The statements that may store an instant that has stopped ageing, if a claim can see whether their step stutters. */
+  /** The statements that may store an instant that has stopped ageing, in the steps that are watched. */
   readonly copies = new Set<Statement>();
   /** The number of primes and temporal operators around an expression. Each state has another `now`. */
   #depth = 0;

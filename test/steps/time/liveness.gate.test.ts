@@ -34,6 +34,16 @@ describe("time goes on", () => {
     expect(formatReport(await checked(`spec T\n${BRIEF}`))).not.toMatch(/for Tick|weak fairness does not force/);
   });
 
+  it.each([
+    "action Serve within 3 { when on  served := true }",
+    "process Serve { a within 3: when on  served := true }",
+    "procedure f() { a within 3: when on  served := true }  process Serve within 1 { b: f() }",
+  ])("and a loop says why a bound does not force its step: %s", async (serve) => {
+    const text = `spec T  var on: bool = false  var served: bool = false
+      action Flip within 1 { on := not on }  ${serve}  property P: eventually served`;
+    expect(formatReport(await checked(text))).toMatch(/Serve.* but not in state \d, so `within` does not force it/);
+  });
+
   it("although a step is due in every other state", async () => {
     expect(await verdictOf(`${FLICKER}property P: eventually now >= alarm`)).toBe("holds");
     expect(await verdictOf(`${FLICKER}property P: eventually c == []`)).toBe("fails");

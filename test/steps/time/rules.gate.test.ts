@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/present.js";
 import { Source } from "../../../src/base/source.js";
+import { compareModel } from "../../../src/check/test-answer.js";
 import { hasRemark } from "../../../src/engine/remark.js";
 import { plain } from "../../../src/report/style.js";
 import { formatHeadline } from "../../../src/report/verdict/headline.js";
@@ -173,6 +175,15 @@ describe("a verdict with time", () => {
       invariant I: not bad and seen <= n`;
     const { status, claims, renumbering } = await checked(text, { engine: "generated", maySeekBugs: true });
     expect([status, claims[1]?.status, renumbering?.growing]).toEqual(["incomplete", "undecided", ["n", "seen"]]);
+  });
+
+  it("fails the test of a model with bounds if only half ticks break a claim", async () => {
+    const text = `spec T  var t: time = now  var bad: bool = false  channel c of bool
+      action Send within 1 { send true to c }
+      action Between { when now > t and now < t + 1  bad := true }
+      invariant I: not bad\nmodel m { bounded messages 2 }`;
+    const { failures } = compareModel(await checked(text), present(modelOf(text, "m").chosen));
+    expect(failures).toEqual([expect.stringContaining("half ticks do")]);
   });
 
   it("finds a stale read of a `linearizable` object, without notes on what a tick reads", async () => {
