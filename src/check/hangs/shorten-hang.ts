@@ -6,7 +6,7 @@ import type { Stop } from "../../search/rarity/ground.js";
 import { Shortener } from "../../search/rarity/shorten.js";
 import { attempt, metered } from "../simulation/shortening/by-likeness.js";
 import type { Grace } from "../simulation/shortening/grace.js";
-import type { RunGraph } from "./run-graph.js";
+import type { RunGraph, RunState } from "./run-graph.js";
 
 /*
  * Shortens the prefix and the loop of a hang together, as one run. A trial leaves steps out, and counts if its end is
@@ -26,29 +26,24 @@ export function* shortenHang<S>(
   { graph, source, grace }: { graph: RunGraph<S>; source: LoopSource<S>; grace: Grace },
 ): TimeSliced<RealLoop<S>> {
   const { ground } = graph;
-  const hangIn = (run: readonly Stop[]): (() => RealLoop<S>) | undefined => {
-    const path = run.flatMap(({ words }) => (words ? graph.nodeOf(words) : []));
-    const read = () => path.map((node) => graph.stateOf(node));
-    const states = source.close && read();
-    for (let start = path.length - 1; start >= 0; start--) {
-      const isEqual = path[start] === path.at(-1);
-      const alike = isEqual ? undefined : states && source.close?.(states, start);
-      if ((isEqual || alike) && graph.seemsHang({ states: path, start }, [claim]))
-        return () => alike ?? { states: read(), start };
-    }
-    return undefined;
-  };
+  const pathOf = (run: readonly Stop[]) => run.flatMap(({ words }) => (words ? graph.nodeOf(words) : []));
+  const statesOf = (path: readonly RunState<S>[]) => path.map((node) => graph.stateOf(node));
+  const rises = (round: readonly RunState<S>[]): boolean => source.close?.(statesOf(round), 0) !== undefined;
   const workOfTests = (): number => graph.work + graph.judge.work / JUDGED_PER_WORK;
-  const shortener = new Shortener(ground, (run) => {
-    const before = workOfTests();
-    const isHang = hangIn(run) !== undefined;
+  const isMet = (run: readonly Stop[], start: number): boolean => {
+    const [before, path] = [workOfTests(), pathOf(run)];
+    const [first, last] = [present(path[start]), present(path.at(-1))];
+    // Reading states is costly, and the two ends refute most loops. No trial leaves a constraint.
+    const isLoop = first === last || (rises([first, last]) && rises(path.slice(start)));
+    const isHang = isLoop && graph.seemsHang({ states: path, start }, [claim]);
     ground.work += workOfTests() - before + run.length / 8;
     return isHang;
-  });
+  };
+  const shortener = new Shortener(ground, { start: given.start, mayRise: source.close !== undefined, isMet });
   const path = attempt(ground, () => graph.follow(given.states), []);
   if (path.length < given.states.length) return given;
   const run = [undefined, ...path].map((node) => ({ words: node?.words, draw: PLAIN_DRAW }));
   const isIntact = (yield* grace.allow(metered(ground, shortener.shorten(run)), GRACE_SECONDS)) !== false;
-  const read = () => hangIn(present(shortener.run))?.();
-  return (isIntact && shortener.run && attempt(ground, read, undefined)) || given;
+  const read = () => shortener.run && { states: statesOf(pathOf(shortener.run)), start: shortener.start };
+  return (isIntact && attempt(ground, read, undefined)) || given;
 }

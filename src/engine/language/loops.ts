@@ -23,7 +23,7 @@ export interface LoopSource<S> {
   seek(offer: (loop: RealLoop<S>) => boolean): number;
   /**
    * Returns the loop if the steps from `start` to the last state can repeat for ever, although these two states differ.
-   * Shortening asks this for each earlier state of each trial.
+   * Shortening asks this for parts of its trials, which need not begin in an initial state.
    */
   close?(states: readonly S[], start: number): RealLoop<S> | undefined;
 }

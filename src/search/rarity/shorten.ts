@@ -6,7 +6,7 @@ import type { TimeSliced } from "../../engine/time-slices.js";
 import { Random } from "../walk/random-walk.js";
 import { STORED_BRANCHES } from "../walk/walk-code.js";
 import { type Ground, keyOfState, type Stop } from "./ground.js";
-import { addTokens, likenessOf } from "./tokens.js";
+import { addTokens, likenessOf, outlineOf } from "./tokens.js";
 
 /*
  * Shortens a failing run by delta debugging (Zeller and Hildebrandt, 2002). A *trial* leaves steps out or moves them,
@@ -28,6 +28,17 @@ interface Node extends Stop {
   isInside: boolean;
   steps?: readonly Step[];
   values?: readonly Tree[];
+  outline?: number;
+}
+
+/** The failure of a run that ends in a loop, in place of the violations of the ground. */
+export interface LoopGoal {
+  /** The position in the given run, from its initial state on, at which the loop begins. */
+  readonly start: number;
+  /** True if the two ends of a loop may differ in their numbers. */
+  readonly mayRise: boolean;
+  /** The run begins with an initial state, and stops if `start` is its last position. */
+  isMet(run: readonly Stop[], start: number): boolean;
 }
 
 /** A deadlock, or an error in a step, is a step that stays in its state. */
@@ -113,6 +124,12 @@ class Graph {
     return step.tokens;
   }
 
+  /** Returns a hash of a state without its numbers. */
+  outlineOf(node: Node): number {
+    node.outline ??= this.valuesOf(node).reduce<number>((hash, value) => combine(hash, outlineOf(value)), 0);
+    return node.outline;
+  }
+
   valuesOf(node: Node): readonly Tree[] {
     if (node.values !== undefined) return node.values;
     const { ground } = this;
@@ -126,18 +143,20 @@ class Graph {
 }
 
 export class Shortener {
+  /** Like `LoopGoal.start`, for `run`. */
+  start: number;
   readonly #graph: Graph;
   readonly #random = new Random(1);
   /** The first leads to the initial state, and the last has the failure. Empty if the run could not be followed. */
   #steps: readonly Step[] = [];
   #workAtGain = 0;
 
-  /** @param isGoal says which whole runs fail, in place of the violations of the ground */
   constructor(
     ground: Ground,
-    private readonly isGoal?: (run: readonly Stop[]) => boolean,
+    private readonly loop?: LoopGoal,
   ) {
     this.#graph = new Graph(ground);
+    this.start = loop?.start ?? Infinity;
   }
 
   /** The shortest run so far. */
@@ -174,10 +193,10 @@ export class Shortener {
     if (nodes[1] !== undefined) graph.valuesOf(nodes[1]);
     for (const [at, node] of nodes.entries()) {
       const [next, isLast] = [nodes[at + 1] ?? node, at + 2 >= nodes.length];
-      if (this.isGoal && at + 1 === nodes.length) break;
+      if (this.loop && at + 1 === nodes.length) break;
       // The graph has only the first block of initial states, and no trial changes this step.
       const toNext =
-        this.isGoal && at === 0 ? [startIn(node, next)] : graph.stepsFrom(node).filter(({ to }) => to === next);
+        this.loop && at === 0 ? [startIn(node, next)] : graph.stepsFrom(node).filter(({ to }) => to === next);
       const step = (isLast ? toNext.find(({ failure }) => failure) : undefined) ?? toNext[0];
       // There is no step for a branch that changes nothing.
       if (step === undefined && next !== node) return;
@@ -185,7 +204,7 @@ export class Shortener {
       if (step?.failure) break;
       yield undefined;
     }
-    if (this.isGoal) steps.push(goalIn(present(nodes.at(-1))));
+    if (this.loop) steps.push(goalIn(present(nodes.at(-1))));
     if (steps.at(-1)?.failure) this.#steps = steps;
   }
 
@@ -194,6 +213,12 @@ export class Shortener {
     const before = this.#steps.length;
     const below = (bound: number): number => this.#random.below(bound);
     const least = this.#anyLikeness();
+    // A loop may work much earlier than the run has begun it.
+    for (let kept = 1; this.loop && kept + this.#round.length < this.start; kept += 1 + below((kept >> 2) + 1)) {
+      const round = this.#round;
+      this.#attempt(kept, [...round.slice(below(round.length + 1)), ...round], this.#anyLikeness(), before - 1);
+      yield undefined;
+    }
     for (let size = Math.ceil((before + below(before)) / 4); size > 0; size >>= 1) {
       for (let at = this.#steps.length - size - 1; at > 0; at -= size) {
         if (at < this.#steps.length) this.#attempt(at, this.#steps.slice(at + size), least, this.#steps.length - 1);
@@ -212,24 +237,35 @@ export class Shortener {
     }
   }
 
+  get #round(): readonly Step[] {
+    return this.#steps.slice(this.start + 1, -1);
+  }
+
   #anyLikeness(): number {
     return LIKENESS.least + ((LIKENESS.most - LIKENESS.least) * this.#random.below(1024)) / 1024;
   }
 
-  /** Keeps the first steps, and replays the wanted ones. Adopts the result if it fails alike within `limit` steps. */
-  #attempt(kept: number, wanted: readonly Step[], least: number, limit: number): void {
+  /**
+   * Keeps the first steps, and replays the given ones. Adopts the result if it fails alike within `limit` steps. After
+   * an edit, a loop may need some steps to settle, so a trial goes on into a second round.
+   */
+  #attempt(kept: number, given: readonly Step[], least: number, limit: number): void {
+    const round = this.#round;
+    const wanted = [...given, ...round];
     const graph = this.#graph;
     const goal = present(this.#steps.at(-1)).failure;
     const taken = this.#steps.slice(0, kept);
     const waiting: Step[] = [];
     graph.ground.work += WORK.trial;
-    for (let next = 0; taken.length < limit;) {
+    for (let [next, tests] = [0, 0]; taken.length < limit;) {
       const node = present(taken.at(-1)).to;
       let step = graph.stepsFrom(node).find(({ failure }) => failure === goal);
       if (step !== undefined) {
         this.#adopt([...taken, step]);
         return;
       }
+      // Waiting processes close many short loops, which are seldom fair.
+      if (next >= given.length - 1 && this.#adoptLoop(taken, tests++ === 0 ? 0 : round.length / 2)) return;
       for (let at = 0; step === undefined && at < waiting.length; at++) {
         step = graph.match(waiting[at] as Step, node, least);
         if (step !== undefined) waiting.splice(at, 1);
@@ -239,11 +275,25 @@ export class Shortener {
         if (step === undefined && waiting.push(wanted[next] as Step) > MAX_WAITING) waiting.shift();
       }
       if (step === undefined || step.failure) {
-        if (this.isGoal?.(taken.map(({ to }) => to))) this.#adopt([...taken, goalIn(node)]);
+        this.#adoptLoop(taken, 0);
         return;
       }
       taken.push(step);
     }
+  }
+
+  /** True if the steps end in a stop or a loop that meets the goal. The shortest loop comes first. */
+  #adoptLoop(steps: readonly Step[], leastLength: number): boolean {
+    if (this.loop === undefined) return false;
+    const { mayRise, isMet } = this.loop;
+    const [graph, run] = [this.#graph, steps.map(({ to }) => to)];
+    const last = present(run.at(-1));
+    const isAlike = (node: Node) => node === last || (mayRise && graph.outlineOf(node) === graph.outlineOf(last));
+    const start = run.findLastIndex((node, at) => at + leastLength < run.length && isAlike(node) && isMet(run, at));
+    if (start < 0) return false;
+    this.start = start;
+    this.#adopt([...steps, goalIn(last)]);
+    return true;
   }
 
   #adopt(steps: readonly Step[]): void {

@@ -42,7 +42,7 @@ export function addTokens(old: Tree, value: Tree, place: number, tokens: number[
 }
 
 /** Returns a hash of a value with its names, but without its numbers. */
-function outlineOf(value: Tree): number {
+export function outlineOf(value: Tree): number {
   const { kind, parts, keys } = value;
   if (kind <= KIND.number) return kind === KIND.number ? value.shape : value.exact;
   const placeOf = (at: number): number => (kind === KIND.record ? at : keys[at] ? outlineOf(keys[at]) : 0);

@@ -142,6 +142,7 @@ export function slotsAbove(
 export class Walker {
   /** From 1 to 2 ** 31 - 2. */
   seed = 12345;
+  runLength = RUN_LENGTH;
   readonly #actors: readonly Actor[];
   readonly #priorities = new Map<string, number>();
   readonly #seen = new Set<string>();
@@ -168,7 +169,7 @@ export class Walker {
     const work = effort * WORK.proof * width;
     const hasBriefLoops = this.watch !== undefined || this.families.some(({ isFloating }) => isFloating);
     const early = hasBriefLoops ? this.#runs(work * BRIEF.share, BRIEF.length, judge) : undefined;
-    const found = early ?? this.#runs(work, RUN_LENGTH, judge);
+    const found = early ?? this.#runs(work, this.runLength, judge);
     // Each small spec with a wide range would pay for long runs. But a search with long mailboxes is too slow to wait.
     if (found !== undefined || (effort < 1 && this.watch === undefined)) return found;
     const rounds = effort * Math.min(MAX_ROUND, roundOf(this.program.model, this.families));

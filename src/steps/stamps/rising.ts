@@ -35,6 +35,9 @@ const RECIPE: Recipe = {
 /** Copying a state of a path counts as this many nodes of the interpreter, and each node as this much of a check. */
 const [NODES_PER_STATE, WORK_PER_NODE] = [2, 2];
 
+/** Most samples take short runs. They try more habits with the same work, and their loops are easier to shorten. */
+const [SHORT_RUN, LONG_EVERY] = [50, 4];
+
 type Values = State["values"];
 type Parted = Stripped & Pick<Visit, "parts">;
 
@@ -104,6 +107,7 @@ class StampRule implements RisingRule<State> {
     const watch = isAvoided && { slots: new Set<number>(), isSetback };
     const walker = new Walker({ ...program }, this.stamps.families, sampleStarts(program), watch);
     walker.seed += seed >>> 2;
+    if (seed % LONG_EVERY > 0) walker.runLength = SHORT_RUN;
     const stateAt = (visit: Visit): State => {
       const state = this.#stateOf(visit.values);
       this.#parted.set(state, visit);

@@ -24,9 +24,11 @@ it.each([
   expect(requireRising(model, await seekHang(model, 10_000_000)).trace.states.length).toBeLessThan(40);
 });
 
-it("random runs find the duel of Paxos with mailboxes, whose stale messages make the trace long", async () => {
+it("random runs find the duel of Paxos with mailboxes, and its stale messages are left out", async () => {
   const model = hangNamed("paxos_messages");
-  expect(requireRising(model, await seekHang(model, 10_000_000)).rises[0]?.variables).toContain("ballot");
+  const { rises, trace } = requireRising(model, await seekHang(model, 10_000_000));
+  expect(rises[0]?.variables).toContain("ballot");
+  expect(trace.states.length).toBeLessThan(40);
 });
 
 it.each([{ hunt: true }, { maySeekBugs: true }])("a check with %j ends at a rising loop", async (options) => {
