@@ -10,6 +10,9 @@ export interface BranchOrigin {
   transfer: number;
 }
 
+/** The code for `EmitTarget.atoms` hashes fair groups only if it finds a `transfer` other than 0. No hash is even. */
+export const GROUPS_WANTED = 2;
+
 /** A branch removes a message by a `receive`, receives it and leaves a copy, loses it, or does none of these. */
 export const TRANSFER = { none: 0, delivery: 1, copy: 2, loss: 3 } as const;
 export const TRANSFER_BITS = 3;

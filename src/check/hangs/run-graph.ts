@@ -3,7 +3,7 @@ import { present } from "../../base/present.js";
 import { FAULT, TRUE } from "../../engine/abi/abi.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
 import { combine } from "../../engine/abi/value-tree.js";
-import type { BranchOrigin } from "../../engine/branch-origin.js";
+import { type BranchOrigin, GROUPS_WANTED } from "../../engine/branch-origin.js";
 import { PLAIN_DRAW } from "../../engine/draws.js";
 import type { RealLoop } from "../../engine/language/loops.js";
 import type { Atom } from "../../engine/temporal.js";
@@ -125,7 +125,8 @@ export class RunGraph<S> {
     const steps: RunStep<S>[] = [];
     for (let branch = 0; branch < count && node.isInside; branch++) {
       if (walker.isStuttering(branch)) continue;
-      const { transition, actor, alternative, transfer } = walker.originOf(branch);
+      const { transition, actor, alternative, transfer: hash } = walker.originOf(branch);
+      const transfer = hash === GROUPS_WANTED ? 0 : hash;
       steps.push({ transition, actor, alternative, transfer, branch, next: this.#endOf(branch) });
     }
     node.steps = steps;
@@ -219,7 +220,7 @@ export class RunGraph<S> {
     const { walker } = this.ground;
     walker.violations = [];
     walker.draws.set(PLAIN_DRAW);
-    const count = walker.expandAt(words);
+    const count = walker.expandAt(words, GROUPS_WANTED);
     this.work += 1 + count + walker.takeIterations() / ITERATIONS_PER_WORK;
     return this.#isSampled ? 0 : count;
   }

@@ -97,10 +97,15 @@ export class CompiledWalker implements Walker {
     return this.#expandFrom(0);
   }
 
-  /** Expands a result of `wordsOf`, or lists the initial states. Unlike `expand`, it keeps all such results valid. */
-  expandAt(words: Uint32Array | undefined): number {
+  /**
+   * Expands a result of `wordsOf`, or lists the initial states. Unlike `expand`, it keeps all such results valid.
+   *
+   * @param transfer that of each branch for which the code writes none. See `GROUPS_WANTED`
+   */
+  expandAt(words: Uint32Array | undefined, transfer = 0): number {
     const { instance } = this.#loaded;
     instance.rehash();
+    instance.views.put(this.code.plan.origin + originCells.transfer, transfer);
     this.#hasState = words !== undefined;
     if (words !== undefined) instance.views.words.set(words, this.code.plan.current / 4);
     return this.#expandFrom(0);

@@ -70,7 +70,7 @@ function writeTruths(atoms: LoweredAtoms, ofStates: readonly TlaAtom[], context:
   );
 }
 
-/** See `EmitTarget.atoms`. The hash is of the atoms that are true of a step. It is odd, and so never 0. */
+/** See `EmitTarget.atoms` and `GROUPS_WANTED`. The hash is of the atoms that are true of a step. */
 export function writeForHangs(lowered: LoweredCode, ofStates: readonly Atom[], context: ModuleContext) {
   const atoms = new LoweredAtoms(lowered);
   const next = context.allocate(context.frames.bytes);
@@ -78,9 +78,11 @@ export function writeForHangs(lowered: LoweredCode, ofStates: readonly Atom[], c
   const tests = atoms.tests.map((test) => writeTruth(test, evaluation));
   const writeHash = (own: readonly number[]): Callee => {
     const defined = context.function(["i32"], []);
-    const { code } = defined;
+    const [{ code }, origin] = [defined, present(context.host.origin)];
+    code.i32(origin).memory("i32.load", originCells.transfer).op("i32.eqz");
+    code.if("none", () => code.op("return"));
     new FunctionContext(context, code, undefined).copyState(code.parameters[0], next);
-    code.i32(present(context.host.origin)).i32(1);
+    code.i32(origin).i32(1);
     for (const at of own) {
       code.i32(mix(at, 1) << 1);
       for (const test of present(atoms.ofSteps[at]).tests) code.call(present(tests[test])).op("i32.mul");
