@@ -81,7 +81,8 @@ export class Agenda {
       onProfile: onProfile && keepProfile,
       onListed: (branches, units) => {
         given.onListed?.(branches, units);
-        this.#countListing(COSTS.unit * units);
+        // Compiled code lists them without the meter.
+        if (languageOf(model).evaluating) this.#countListing(Math.max(COSTS.unit * units, COSTS.initial * branches));
       },
     };
   }

@@ -72,8 +72,8 @@ export class FirstSearch implements Task {
     if (code === undefined) return WEIGHTS.evaluated;
     // The searches for the bugs of an endless spec must not wait for many cheap steps.
     const mayBeEndless = work.first < SHORT || facts.seemsEndless;
-    // A step of the graph is costly on any code.
-    return code === "interned" || hasGraph || mayBeEndless ? WEIGHTS.interned : WEIGHTS.unrolled;
+    if (code === "interned" || mayBeEndless) return WEIGHTS.interned;
+    return hasGraph ? WEIGHTS.unrolledGraph : WEIGHTS.unrolled;
   }
 
   /** Another task has a result, or has thrown an error. */

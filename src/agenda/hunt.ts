@@ -38,7 +38,7 @@ import { TURN } from "./work.js";
 const WORK_OF_OTHERS = { tla: TURN / 8, steps: TURN / 2 };
 
 /** The same for the search for hangs: beside claims or deadlock, which it must not delay much, and without them. */
-const WORK_OF_HANGS = { beside: (3 * TURN) / 4, alone: 4 * TURN };
+const WORK_OF_HANGS = { beside: (3 * TURN) / 4, alone: 8 * TURN };
 
 /** The limits of the search that tells if anything is left to try. */
 const SMALL = { maxStates: 1_000_000, maxSteps: 2_000_000 };

@@ -13,6 +13,7 @@ export const WEIGHTS = {
   evaluated: 8,
   interned: 2,
   unrolled: 1 / 8,
+  unrolledGraph: 1 / 2,
   /** A factor for a search that also examines the graph of its states, to refute a temporal claim early. */
   withGraph: 3,
   rung: 2,
@@ -25,8 +26,11 @@ export const WEIGHTS = {
   rarity: { compiled: 12, interned: 16, evaluated: 48 },
 };
 
-/** The work of compiling a model, of a proof of endlessness for each unit of effort, and of a unit of base/meter.ts. */
-export const COSTS = { compiling: 250_000, interning: 1_000_000, proof: 400_000, unit: 1 / 2 };
+/**
+ * The work of compiling a model, of a proof of endlessness for each unit of effort, of a unit of base/meter.ts, and of
+ * listing an initial state of TLA+.
+ */
+export const COSTS = { compiling: 250_000, interning: 1_000_000, proof: 400_000, unit: 1 / 2, initial: 4 };
 
 /** A turn has about this much work, which takes a tenth of a second. */
 export const TURN = 250_000;

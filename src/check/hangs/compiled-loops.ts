@@ -14,7 +14,7 @@ import { RunGraph } from "./run-graph.js";
  */
 
 /** A unit of `Ground.work` by the kind of code, and a turn, in the unit of agenda/work.ts. */
-const WEIGHTS = { compiled: 6, interned: 12, evaluated: 48 };
+const WEIGHTS = { compiled: 12, interned: 24, evaluated: 48 };
 const TURN = 200_000;
 
 /** The runs end after this many have needed too much work or memory. Each counts as a turn. */

@@ -23,6 +23,9 @@ import { type AtomTruth, violatedOn } from "./truth-on-loop.js";
 /** A state with more branches is left alone, like one with an error. */
 const MAX_BRANCHES = 8 * STORED_BRANCHES;
 
+/** The `HangJudge.work` of turning a packed state into one of the interpreter. */
+const READING = 2 * EVALUATION;
+
 export interface RunState<S> {
   readonly words: Uint32Array;
   readonly key: number;
@@ -88,7 +91,7 @@ export class RunGraph<S> {
     if (node.state !== undefined) return node.state;
     node.state = this.judge.engine.stateOf(this.ground.valuesOf(node.words));
     this.#nodesOfStates.set(node.state as object, node);
-    this.judge.work += EVALUATION;
+    this.judge.work += READING;
     return node.state;
   }
 
