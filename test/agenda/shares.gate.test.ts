@@ -3,7 +3,7 @@ import { Agenda } from "../../src/agenda/agenda.js";
 import { check } from "../../src/agenda/check.js";
 import { RandomRuns } from "../../src/agenda/runs/random-runs.js";
 import type { Facts } from "../../src/agenda/task.js";
-import { SHORT, TURN, WEIGHTS } from "../../src/agenda/work.js";
+import { COSTS, SHORT, TURN, WEIGHTS } from "../../src/agenda/work.js";
 import { present } from "../../src/base/present.js";
 import type { InternalOptions } from "../../src/check/options.js";
 import type { Profile } from "../../src/check/outcome/profile.js";
@@ -118,6 +118,12 @@ describe("a costly initial predicate", () => {
     };
     expect(await workWith(2)).toBeGreaterThan(0);
     expect(await workWith(1000)).toBe(0);
+  });
+
+  it("counts by its states if the meter has seen little", () => {
+    const agenda = new Agenda(withInit(2), {});
+    agenda.options.onListed?.(500_000, 0);
+    expect(agenda.listing).toBe(500_000 * COSTS.initial);
   });
 });
 

@@ -29,7 +29,7 @@ import { type AtomTruth, lassoOf, truthAfterAnyPrefix, truthOn, violatedOn } fro
  *   if (judge.refutes(claim, loop) && judge.isRun(claim, loop)) report(yield* judge.describe(claim, loop));
  */
 
-/** The work of a step, of a predicate, or of reading a state. */
+/** The work of a step or of a predicate. */
 export const EVALUATION = 100;
 
 interface Step<S> {
