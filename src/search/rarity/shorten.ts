@@ -15,7 +15,7 @@ import { addTokens, likenessOf, outlineOf } from "./tokens.js";
  */
 
 /** In `Ground.work`, so that a run always gives the same result. It ends sooner after so much work without a gain. */
-const WORK = { most: 250_000, vainPerStep: 4000, trial: 1, match: 1 / 2 };
+const WORK = { most: 250_000, ofLongLoop: 1_000_000, vainPerStep: 4000, trial: 1, match: 1 / 2 };
 
 /** The wanted steps without a match that a trial still looks for. */
 const MAX_WAITING = 4;
@@ -176,8 +176,12 @@ export class Shortener {
     const start = ground.work;
     yield* this.#follow(run);
     this.#workAtGain = ground.work;
-    const hasWork = (): boolean =>
-      ground.work < Math.min(start + WORK.most, this.#workAtGain + WORK.vainPerStep * this.#steps.length);
+    const hasWork = (): boolean => {
+      const vain = WORK.vainPerStep * this.#steps.length;
+      // Few trials close a loop again, so a hang gets more work while it is long.
+      const most = Math.max(WORK.most, this.loop ? Math.min(vain, WORK.ofLongLoop) : 0);
+      return ground.work < Math.min(start + most, this.#workAtGain + vain);
+    };
     while (hasWork() && this.#steps.length > 2) {
       for (const _ of this.#attemptAll()) {
         if (!hasWork()) return;
@@ -214,7 +218,7 @@ export class Shortener {
     const below = (bound: number): number => this.#random.below(bound);
     const least = this.#anyLikeness();
     // A loop may work much earlier than the run has begun it.
-    for (let kept = 1; this.loop && kept + this.#round.length < this.start; kept += 1 + below((kept >> 2) + 1)) {
+    for (let kept = 1; this.loop && kept + 2 * this.#round.length < this.start; kept += 1 + below((kept >> 2) + 1)) {
       const round = this.#round;
       this.#attempt(kept, [...round.slice(below(round.length + 1)), ...round], this.#anyLikeness(), before - 1);
       yield undefined;
@@ -264,8 +268,9 @@ export class Shortener {
         this.#adopt([...taken, step]);
         return;
       }
-      // Waiting processes close many short loops, which are seldom fair.
-      if (next >= given.length - 1 && this.#adoptLoop(taken, tests++ === 0 ? 0 : round.length / 2)) return;
+      // A waiting process returns to its states all the time, and a test of each return would be costly.
+      const isFresh = () => taken.slice(-1 - (round.length >> 1), -1).every(({ to }) => to !== node);
+      if (this.loop && next >= given.length - 1 && (tests++ === 0 || isFresh()) && this.#adoptLoop(taken)) return;
       for (let at = 0; step === undefined && at < waiting.length; at++) {
         step = graph.match(waiting[at] as Step, node, least);
         if (step !== undefined) waiting.splice(at, 1);
@@ -275,7 +280,7 @@ export class Shortener {
         if (step === undefined && waiting.push(wanted[next] as Step) > MAX_WAITING) waiting.shift();
       }
       if (step === undefined || step.failure) {
-        this.#adoptLoop(taken, 0);
+        this.#adoptLoop(taken);
         return;
       }
       taken.push(step);
@@ -283,13 +288,13 @@ export class Shortener {
   }
 
   /** True if the steps end in a stop or a loop that meets the goal. The shortest loop comes first. */
-  #adoptLoop(steps: readonly Step[], leastLength: number): boolean {
+  #adoptLoop(steps: readonly Step[]): boolean {
     if (this.loop === undefined) return false;
     const { mayRise, isMet } = this.loop;
     const [graph, run] = [this.#graph, steps.map(({ to }) => to)];
     const last = present(run.at(-1));
     const isAlike = (node: Node) => node === last || (mayRise && graph.outlineOf(node) === graph.outlineOf(last));
-    const start = run.findLastIndex((node, at) => at + leastLength < run.length && isAlike(node) && isMet(run, at));
+    const start = run.findLastIndex((node, at) => isAlike(node) && isMet(run, at));
     if (start < 0) return false;
     this.start = start;
     this.#adopt([...steps, goalIn(last)]);
