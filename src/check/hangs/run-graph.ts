@@ -26,6 +26,9 @@ const MAX_BRANCHES = 8 * STORED_BRANCHES;
 /** The `HangJudge.work` of turning a packed state into one of the interpreter. */
 const READING = 2 * EVALUATION;
 
+/** Interned code may test each fair group on each step. The work of a successor includes the usual number of tests. */
+const TESTS = { usual: 64, perWork: 25 };
+
 export interface RunState<S> {
   readonly words: Uint32Array;
   readonly key: number;
@@ -224,7 +227,8 @@ export class RunGraph<S> {
     walker.violations = [];
     walker.draws.set(PLAIN_DRAW);
     const count = walker.expandAt(words, GROUPS_WANTED);
-    this.work += 1 + count + walker.takeIterations() / ITERATIONS_PER_WORK;
+    const tests = walker.code.atoms.length > 0 ? Math.max(0, this.#fairness.groups.length - TESTS.usual) : 0;
+    this.work += 1 + count * (1 + tests / TESTS.perWork) + walker.takeIterations() / ITERATIONS_PER_WORK;
     return this.#isSampled ? 0 : count;
   }
 
