@@ -2,8 +2,11 @@
 
 const UNIT = "s/ms/us/ns/sec/secs/seconds/m/min/minutes/h/ticks";
 
-/** A number with a unit, or any other duration. The hints repeat `$d`. */
-const DURATIONS = [`$d=1 ${UNIT}`, "$d‥"];
+/** A number with a unit, or any other duration, each with an example. The hints repeat `$d`. */
+const DURATIONS = [
+  [`$d=1 ${UNIT}`, "3s"],
+  ["$d‥", "3"],
+];
 
 const AFTER =
   "E0135 there is no `after`: a timeout is a guard on `now` # " +
@@ -14,10 +17,10 @@ export const TIME: readonly string[] = [
   "^^ «clock/timer» $x # var $x: time = now # clock now # E0135 there is no `$0`: the clock `now` is built in # " +
     "remove this line. To measure a duration, store an instant in `var since: time = now`, and test " +
     "`now - since >= 3`",
-  ...DURATIONS.flatMap((duration) => [
-    `or «after» ${duration} { # or { # action A { either { skip } or after 3s { skip } } # ${AFTER}`,
-    `^ «after» ${duration} # when $d > 0 # after 3s # ${AFTER}`,
-    `property $p… «within» ${duration} ¶ # property $p # property P: p ~> q within 5s # ` +
+  ...DURATIONS.flatMap(([duration, example]) => [
+    `or «after» ${duration} { # or { # action A { either { skip } or after ${example} { skip } } # ${AFTER}`,
+    `^ «after» ${duration} # when $d > 0 # after ${example} # ${AFTER}`,
+    `property $p… «within» ${duration} ¶ # property $p # property P: p ~> q within ${example} # ` +
       "E0135 a property has no `within`: a deadline is an invariant # " +
       "declare `var since: time? = none`. Set it to `now` when the oldest open wait begins, and to `none` when it " +
       "ends. Then write `invariant InTime: since == none or now <= since + $d`",
