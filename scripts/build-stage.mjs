@@ -52,7 +52,8 @@ const stages = {
   },
   async manual() {
     await buildPages("website/manual", "dist/site/manual");
-    for (const path of filesIn("dist/site/manual", /(\/search\.json|\.svg|\.html)$/, out)) compress(path);
+    for (const path of filesIn("dist/site/manual", /(\/search\.json|\.schema\.json|\.svg|\.html)$/, out))
+      compress(path);
   },
   async page() {
     const { oneFile } = await import("./one-file.mjs");
@@ -75,7 +76,7 @@ function write(path, content) {
 
 /** The package has only the compressed copy. */
 function compress(path) {
-  const params = { [constants.BROTLI_PARAM_QUALITY]: 7, [constants.BROTLI_PARAM_LGWIN]: 24 };
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 };
   write(`${path}.br`, brotliCompressSync(readFileSync(join(out, path)), { params }));
 }
 

@@ -27,7 +27,7 @@ function documentSchema(path, type) {
 
 /** Returns a module with the validators that src/node/saved-file-types.ts declares. */
 function validators() {
-  const [run, SavedHead] = schemasOf("src/node/saved-file-types.ts", ["SavedRun", "SavedHead"]);
+  const [run, SavedHead] = schemasOf("src/node/saved-file-types.ts", ["SavedRun", "SavedHead"]).map(undescribed);
   const SavedRun = extensible(run);
   // The only member of a value tells its kind.
   SavedRun.definitions.Datum = run.definitions.Datum;
@@ -47,6 +47,12 @@ function schemasOf(path, types) {
     topRef: false,
   });
   return types.map((type) => generator.createSchema(type));
+}
+
+/** Leaves out the comments of the types, which a validator would carry along. */
+function undescribed(schema) {
+  const isComment = (name, rule) => name === "description" && typeof rule === "string";
+  return JSON.parse(JSON.stringify(schema, (name, rule) => (isComment(name, rule) ? undefined : rule)));
 }
 
 /** Allows members that a later release may add. */
