@@ -49,6 +49,17 @@ describe("a hint on time has a working form, which keeps the bug", () => {
   });
 });
 
+it.each([
+  ["now", "time = now"],
+  ["t", "time = now"],
+  ["(2 + now) - 1", "time = now"],
+  ["max(t, now) + 1", "time = now"],
+  ["min(now - t, 3)", "int = 0"],
+])("the hint that keeps `%s` in a local declares a `%s`", (value, declared) => {
+  const { diagnostics } = compile(`spec S  var t: time = now  process P { a: let x = ${value}  b: when x == x }`);
+  expect(diagnostics.map(({ hint }) => hint)).toContainEqual(expect.stringContaining(`var x: ${declared}`));
+});
+
 async function adviceOn(text: string): Promise<string> {
   return adviseOnSize(await checked(text, { maxStates: 3 }), modelOf(text)).join("\n");
 }
@@ -67,6 +78,7 @@ describe("a check that is cut off", () => {
 
   it.each([
     "action Write { n += 1 }  action Read { when m < n  m += 1 }",
+    "action Draw { when n < m + 2  n += 1 }  action Serve { when m < n  m += 1 }",
     "action Up { n += 1 }  action Reset { when n > m + 2  n := 0 }",
   ])("takes no other counter for a clock: %s", async (actions) => {
     expect(await adviceOn(`spec S  var n: int = 0  var m: int = 0  ${actions}`)).not.toContain("physical");

@@ -43,7 +43,11 @@ export function joinResults(searched: CheckResult, renumbered: Renumbered, doubt
     searched.claims.some((each) => each.name === name && each.status === "undecided");
   const gaps = doubts.gaps?.filter(({ claims }) => claims?.some(isUndecided)) ?? [];
   const first = gaps.length > 0 ? { ...searched, gaps: [...(searched.gaps ?? []), ...gaps] } : searched;
-  const claims = joinClaims(first, renumbered);
+  // A claim that holds within a constraint keeps that verdict, and gains nothing.
+  const isDoubted = (name: string) => doubts.gaps?.some(({ claims }) => claims?.includes(name));
+  const claims = joinClaims(first, renumbered).map((claim, at) =>
+    claim.status === "holds within" && isDoubted(claim.name) ? (first.claims[at] ?? claim) : claim,
+  );
   const cutting = first.constraints.map(({ name }) => name);
   const later = doubts.remarks.filter((each) => isWorthAdding(each, first));
   // If no status changes, neither does that of `--strict`. So the further claim gets a caveat, or is not made.

@@ -1,5 +1,12 @@
 import { describeMailboxes } from "../../engine/assumed.js";
-import { type HasRemarks, listRemarks, type Remark, type RemarkLevel, withRemarks } from "../../engine/remark.js";
+import {
+  type HasRemarks,
+  hasRemark,
+  listRemarks,
+  type Remark,
+  type RemarkLevel,
+  withRemarks,
+} from "../../engine/remark.js";
 import { listFindings } from "../../engine/remarks/caveat.js";
 import { formatBusyWait } from "../../report/claims.js";
 import { REPORT_WIDTH, wrapWords } from "../../report/fill-lines.js";
@@ -222,8 +229,9 @@ function listLimits(result: ProofResult): string[] {
   const overflow = `Integers that depend on ${joinWords(sources, "or")} are unbounded: their overflow is not covered.`;
   const meaning = `${overflow}${ignored.length === 0 ? "" : ` The ${subject} ignored.`}`;
   const deadlock = result.claims.some(isAboutDeadlock) ? [] : ["Not proved: the absence of deadlock."];
-  if (result.status === "proved") return [meaning, ...deadlock];
-  const hasScope = result.scope !== undefined && listNames(result, "proved").length > 0;
+  const halves = hasRemark(result, "whole ticks") ? ["Half ticks are not covered: `check` searches them."] : [];
+  if (result.status === "proved") return [meaning, ...halves, ...deadlock];
+  const hasScope = (result.scope !== undefined || halves.length > 0) && listNames(result, "proved").length > 0;
   return hasScope ? [`The verdict "proved" counts${formatScope(result)}.`, meaning] : [meaning];
 }
 

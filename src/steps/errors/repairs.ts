@@ -31,7 +31,7 @@ export class RepairWriter {
   readonly #takenIn = new Map<Body, Set<string>>();
 
   constructor(
-    readonly typed: Pick<TypedSpec, "resolved" | "variantFields" | "bindingType" | "signature">,
+    readonly typed: Pick<TypedSpec, "resolved" | "variantFields" | "bindingType" | "signature" | "typeOf">,
     readonly describe: TypeDescriber,
   ) {
     this.resolved = typed.resolved;
@@ -102,6 +102,8 @@ export class RepairWriter {
     if (outer.includes(type)) return "…";
     const first = (part: Type): string => this.#firstValueText(part, [...outer, type]);
     switch (type.kind) {
+      case "int":
+        return type.instant ? "now" : "0";
       case "range":
         return boundText(type.low);
       case "record":
@@ -125,7 +127,7 @@ function camelCase(first: string, second: string): string {
   return `${first}${plain.charAt(0).toUpperCase()}${plain.slice(1)}`;
 }
 
-const FIRST_VALUES = { bool: "false", int: "0", option: "none", set: "{}", seq: "[]", symmetric: "…", unknown: "…" };
+const FIRST_VALUES = { bool: "false", option: "none", set: "{}", seq: "[]", symmetric: "…", unknown: "…" };
 
 export function declareText(locals: readonly string[], body: Body): string {
   return `declare \`${locals.join("  ")}\` at the start of \`${body.name.text}\``;

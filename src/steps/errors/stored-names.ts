@@ -1,6 +1,7 @@
 import { joinCode } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
 import { isInside, type Source } from "../../base/source.js";
+import { NOW } from "../names/builtin-names.js";
 import type { BindingSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { lineOf, patternText } from "../syntax/print/expressions.js";
@@ -121,9 +122,22 @@ export function groupByBinder(
   return [...groups.values()];
 }
 
+/** `now` and the sums with an instant have the type `int`. */
+function isInstant(e: ast.Expr, writer: RepairWriter): boolean {
+  const is = (part: ast.Expr): boolean => isInstant(part, writer);
+  if (e.kind === "paren") return is(e.inner);
+  if (e.kind === "binary") return e.operator === "+" ? is(e.left) || is(e.right) : is(e.left) && !is(e.right);
+  if (e.kind === "call" && writer.resolved.symbolOf.get(e.callee)?.kind === "builtin") return e.arguments.some(is);
+  const type = writer.typed.typeOf.get(e);
+  return writer.resolved.symbolOf.get(e) === NOW || (type !== undefined && writer.describe.text(type) === "time");
+}
+
 /** The `max` of optional values has their type, but is never `none`. */
 function storedType(s: ast.Statement, symbol: BindingSymbol, writer: RepairWriter): Type | undefined {
   const type = writer.typed.bindingType.get(symbol);
+  const isNumber = type !== undefined && writer.describe.text(type) === "int";
+  if (isNumber && (s.kind === "let" || s.kind === "var") && isInstant(s.value, writer))
+    return { kind: "int", instant: symbol.name };
   const isNamedCall = s.kind === "let" && s.pattern.kind === "name" && s.value.kind === "call";
   const callee = isNamedCall ? writer.resolved.symbolOf.get(s.value.callee) : undefined;
   const isExtreme = callee?.kind === "builtin" && ["min", "max"].includes(callee.name);

@@ -23,7 +23,7 @@ function findLongestSpan({ variables }: Model, deadlines: NonNullable<Model["tim
   return longest && longest.ticks > 1 ? { name: longest.name, ticks: longest.ticks } : undefined;
 }
 
-/** An action begins by raising a number, which nothing else assigns. Other steps compute with it, and compare it. */
+/** An action begins by raising a number, which nothing else assigns. Other steps store it, add to it and compare it. */
 function findWrittenClock(model: Model): Clocks | undefined {
   const steps = allSteps(model);
   for (const { name: action, parameters, body } of model.actions) {
@@ -38,6 +38,9 @@ function findWrittenClock(model: Model): Clocks | undefined {
     const has = (root: Expr, isWanted: (expr: Expr) => boolean) => hasPart(root, model.definitions, isWanted);
     const isUsedIn = (kind: Expr["kind"]): boolean =>
       roots.some((root) => has(root, (expr) => expr.kind === kind && has(expr, isClock)));
+    const isStore = (each: Statement): boolean =>
+      each.kind === "send" ? has(each.message, isClock) : each !== first && "value" in each && has(each.value, isClock);
+    if (!steps.some((step) => statementsIn(step.body).some(isStore))) continue;
     if (isUsedIn("compare") && isUsedIn("arithmetic")) return { name: model.variables[first.slot]?.name ?? "", action };
   }
   return undefined;

@@ -132,7 +132,9 @@ export class Counter {
     );
     const left = t.node("arithmetic", INT, { operator: "-", left: bound, right: this.#waited(key) });
     const then = t.plus(t.place({ slot: NOW_SLOT, path: [] }), atLeast(0, left, t));
-    return t.node("if", type, { condition: key ? this.#isReady(key) : this.#isReady(), then, else: t.none(INT) });
+    const isInstance = (element: Expr) => t.node("member", BOOL, { negated: false, element, set: this.#instances() });
+    const condition = key ? t.join("and", isInstance(key), this.#isReady(key)) : this.#isReady();
+    return t.node("if", type, { condition, then, else: t.none(INT) });
   }
 
   /** Restarts the count of the running instance. */
@@ -157,11 +159,15 @@ export class Counter {
 
   #forEach(write: (key: Expr | undefined, isReady: Expr) => Statement): Block {
     const t = this.#t;
-    const [own, { binders }] = [this.actor.key(), this.actor];
-    if (own === undefined) return [write(undefined, this.#isReady())];
-    const isPlain = binders.length === 1 && binders[0]?.patterns.map(({ kind }) => kind).join() === "binding";
-    const [binder, key] = t.each(t.renamed(isPlain ? present(binders[0]).set : t.collect(binders, own)));
+    if (this.actor.key() === undefined) return [write(undefined, this.#isReady())];
+    const [binder, key] = t.each(this.#instances());
     return [t.statement("for", { binders: [binder], body: [write(key, this.#isReady(key))] })];
+  }
+
+  #instances(): Expr {
+    const { t, binders } = this.actor;
+    const isPlain = binders.length === 1 && binders[0]?.patterns.map(({ kind }) => kind).join() === "binding";
+    return t.renamed(isPlain ? present(binders[0]).set : t.collect(binders, present(this.actor.key())));
   }
 
   #waited(key: Expr | undefined): Expr {

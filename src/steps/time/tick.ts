@@ -179,8 +179,17 @@ function passing(counters: readonly Counter[], { spans, isReal }: Clock, t: Buil
   return blockOf((out) => {
     const isSame = slots.map((slot) => t.equal(t.bind(t.place({ slot, path: [] }), out), t.place({ slot, path: [] })));
     if (isReal) isSame.push(t.bind(t.all(areAtFloors), out));
-    out.push(...changes, ...settling, t.statement("when", { condition: t.not(t.all(isSame)), isSilent: true }));
+    out.push(...changes, ...settling, ...unlessIdle(t.all(isSame), t));
   });
+}
+
+/** A step invariant can fail in a tick that changes nothing. So with one, each behaviour may have one such tick. */
+function unlessIdle(isIdle: Expr, t: Builder): Block {
+  const unless = (condition: Expr) => t.statement("when", { condition: t.not(condition), isSilent: true });
+  if (!t.model.claims.some(({ kind }) => kind === "step invariant")) return [unless(isIdle)];
+  const idled = t.variable("idled", BOOL, t.truth(false));
+  t.variables[idled.slot] = { ...present(t.variables[idled.slot]), scope: { kind: "hidden", labels: [] } };
+  return [unless(t.join("and", isIdle, idled.get())), idled.put(t.join("or", t.renamed(isIdle), idled.get()))];
 }
 
 /** Sends all messages again, because ageing can change their order. */

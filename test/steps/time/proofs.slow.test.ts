@@ -1,8 +1,11 @@
 import { describe, expect, it } from "vitest";
+import { Source } from "../../../src/base/source.js";
 import { hasRemark } from "../../../src/engine/remark.js";
 import { prove } from "../../../src/prove/prove.js";
+import { formatProof } from "../../../src/prove/report/text.js";
 import { formatScope } from "../../../src/prove/report/verdicts.js";
 import { proofTable } from "../../../src/prove/table/proof-table.js";
+import { plain } from "../../../src/report/style.js";
 import { AMPLE_SECONDS, testSolver } from "../../prove/support.js";
 import { textOf } from "../../support/models.js";
 import { compareProofWithOracle } from "./random/compare.js";
@@ -115,6 +118,13 @@ it("proves nothing from the room that a mailbox has in the model", async () => {
     invariant Counted: sent == len(c)
     invariant Due: sent > 0 => deadline of Send == none`;
   expect((await inductionOf(text, "Room")).status).not.toBe("proved");
+});
+
+it("says that it covers no half ticks, in which this claim fails", async () => {
+  const text = "spec T  var t: time = now  invariant Whole: now <= t or now >= t + 1";
+  expect(hasRemark(await checked(text), "fails between ticks")).toBe(true);
+  const report = formatProof(await proofOf(text, []), { source: new Source("t.steps", text), style: plain });
+  expect(report).toMatch(/Proved in whole ticks.*Half ticks are not covered/s);
 });
 
 it("gives a proof the steps of the oracle", () => {

@@ -177,6 +177,36 @@ describe("a verdict with time", () => {
     expect([status, claims[1]?.status, renumbering?.growing]).toEqual(["incomplete", "undecided", ["n", "seen"]]);
   });
 
+  it("does not hold without a constraint that hides a violation in half ticks", async () => {
+    const text = `spec T  var n: 0.. = 0  var seen: 0.. = 0  var t: time = now  var bad: bool = false
+      action Raise { when seen == n  n += 1  t := now }
+      action See { seen := n }
+      action Between { when n > 3 and now > t and now < t + 1  bad := true }
+      invariant I: not bad and seen <= n
+      constraint Few: n <= 2`;
+    const result = await checked(text, { engine: "generated", maySeekBugs: true });
+    expect(hasRemark(result, "fails between ticks")).toBe(true);
+    expect([result.claims[1]?.status, result.claims[1]?.holdsWithout]).toEqual(["holds within", undefined]);
+  });
+
+  it.each(["reference", "generated"] as const)("checks a step invariant in an idle tick: %s", async (engine) => {
+    const text = `spec T  var n: 0..3 = 0  var old: time = now - 5
+      action Raise { when n < 3 and now >= old + 2  n += 1 }
+      step invariant Grows: n' >= n
+      step invariant AtOnce1: n == 1 => n' == 2
+      step invariant AtOnce2: n == 2 => n' == 3`;
+    const result = await checked(text, { engine, continue: true });
+    expect(failing(result)).toEqual(["deadlock", "AtOnce1", "AtOnce2"]);
+    const last = result.claims.at(-1)?.trace?.states.at(-1);
+    expect([last?.step?.name, last?.values[0]]).toEqual(["Tick", 1]);
+  });
+
+  it("knows no deadline of an instance that does not exist", async () => {
+    const text = `spec T  action A(i in 1..3 when i != 2) within 2 { skip }
+      invariant I: forall i in 0..4: deadline of A(i) != none <=> i in {1, 3}`;
+    expect((await checked(text)).status).toBe("holds");
+  });
+
   it("fails the test of a model with bounds if only half ticks break a claim", async () => {
     const text = `spec T  var t: time = now  var bad: bool = false  channel c of bool
       action Send within 1 { send true to c }
@@ -227,4 +257,16 @@ describe("a verdict with time", () => {
 process P { var mine: time = now  first: skip  f()  mine := now }`;
     expect(errorsOf(text)).toEqual([expect.stringMatching(/^E05\d+ .*now/)]);
   });
+});
+
+it.each(["deadline", "within", "delay", "time", "now", "atomic"])("`%s` is a name in a spec without time", (word) => {
+  const { model, diagnostics } = compile(`spec T
+    const ${word} = 2
+    type Bit = 0..1
+    channel c: 0..${word} of Bit max ${word}, lossy
+    type Small = 0..${word}
+    def last = ${word}
+    def put { send 1 to c[last] }
+    process P { first: put  second: when ${word} > 0 }`);
+  expect([diagnostics.filter(({ severity }) => severity === "error"), model?.time]).toEqual([[], undefined]);
 });
