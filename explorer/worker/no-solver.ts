@@ -3,7 +3,7 @@ const COMMAND = "run `everystep prove` in a terminal";
 const REASONS = {
   missing: [
     "Proofs need the solver Z3, which this site does not have.",
-    "Run `npm install --include=optional --save-dev z3-solver@5.2.0` beside Everystep, " +
+    "Run `npm install --include=optional --save-dev z3-solver@5.5.0` beside Everystep, " +
       "then `everystep explore` or `npm run site`.",
   ],
   "one file": [

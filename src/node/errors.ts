@@ -327,6 +327,6 @@ export function orCallError<T>(act: () => T): T | CallError {
 }
 
 export function solverMissing(): CallError {
-  const hint = "install it beside Everystep: `npm install --include=optional --save-dev z3-solver@5.2.0`";
+  const hint = "install it beside Everystep: `npm install --include=optional --save-dev z3-solver@5.5.0`";
   return callError("E1330", "a proof needs the optional package `z3-solver`, which is not installed", hint);
 }

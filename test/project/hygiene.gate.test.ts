@@ -50,6 +50,18 @@ describe("the repository", () => {
     expect(matches(/^.{121}/u, sources)).toEqual([]);
   });
 
+  it("tells users to install the release of Z3 that it depends on", () => {
+    const { optionalDependencies } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+    const wanted = RegExp.escape(optionalDependencies["z3-solver"]);
+    expect(matches(new RegExp(`z3-solver@${wanted}`), files)).not.toEqual([]);
+    expect(matches(new RegExp(`z3-solver@(?!${wanted})\\d`), files)).toEqual([]);
+  });
+
+  it("uses nothing of ES2025 that the Node 22 inside VS Code lacks", () => {
+    const sources = files.filter((path) => /^(src|editors\/vscode\/src)\//.test(path));
+    expect(matches(/Promise\.try|RegExp\.escape|Float16|f16round|\(\?[ims-]+:/, sources)).toEqual([]);
+  });
+
   it("has no link that leads nowhere", () => {
     const dead = (path: string, text: string) =>
       [...text.matchAll(/\]\(([^)#\s]+)[^)]*\)/g)]
