@@ -205,11 +205,29 @@ export class Walk implements Cursor, Branches, Stuttering {
 
   move(choice: number): void {
     const { walker } = this;
-    const isInside = this.#checked !== undefined || this.#check(choice);
+    const { branch, isInside } =
+      this.#picksActionFirst && this.draws === 0
+        ? this.#checkInitial(choice)
+        : { branch: this.#checked?.[choice] ?? choice, isInside: this.#checked !== undefined || this.#check(choice) };
     this.draws += 1;
-    walker.move(this.#checked?.[choice] ?? choice);
+    walker.move(branch);
     if (walker.violations.length > 0) this.ending = "violation";
     else if (!isInside) this.ending = "constraint";
+  }
+
+  /** As in TLC, the first walk checks all initial states. In place of one outside the constraints, each draws again. */
+  #checkInitial(choice: number): { readonly branch: number; readonly isInside: boolean } {
+    const { walker } = this;
+    const ofAll: boolean[] = [];
+    for (let branch = 0; this.start === 0 && branch < this.initial; branch++) {
+      ofAll.push(this.#check(branch));
+      if (walker.violations.length > 0) return { branch, isInside: false };
+    }
+    const random = new Random(keyAt(this.#seed, this.start));
+    for (let [branch, redraws] = [choice, 0]; ; branch = random.below(this.initial)) {
+      const isInside = ofAll[branch] ?? this.#check(branch);
+      if (isInside || walker.violations.length > 0 || ++redraws > MAX_LISTED) return { branch, isInside };
+    }
   }
 
   #check(branch: number): boolean {

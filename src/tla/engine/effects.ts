@@ -114,6 +114,7 @@ export class Effects {
   #registers = new Map<Value, Value>();
   /** The registers before the first search. */
   #assumed: ReadonlyMap<Value, Value> | undefined;
+  #beforeInitial: ReadonlyMap<Value, Value> = new Map();
   readonly #passing = new Map<Value, Value>();
   /** The registers that were written since the search began. */
   readonly #written = new Set<Value>();
@@ -218,6 +219,18 @@ export class Effects {
     this.isExitRequested = false;
     this.state = undefined;
     this.beginState();
+    if (!this.repeatsInitial) this.#beforeInitial = new Map(this.#registers);
+    else for (const [key, value] of this.#beforeInitial) this.#passing.set(key, value);
+  }
+
+  /** True in the later runs of `everystep tlc`. TLC evaluates initial states only once, before all runs. */
+  get repeatsInitial(): boolean {
+    return this.#machine.options.staysInConstraints === true && (this.walk?.run ?? 1) > 1;
+  }
+
+  /** Evaluates `Init`, or a predicate of its states. A repetition has no effects, and reads the first registers. */
+  initially<T>(evaluate: () => T): T {
+    return this.repeatsInitial ? this.aside(evaluate) : this.searching(evaluate);
   }
 
   beginState(): void {

@@ -104,13 +104,11 @@ export class TlaSystem implements TransitionSystem<State> {
     const { effects, options } = this.#machine;
     const { successors } = draws;
     if (options.mode === "simulate") effects.walk = draws;
-    // TLC lists the initial states once, so `TLCSet(1, 0)` there resets no register.
-    const isRepeated = options.staysInConstraints === true && draws.run > 1;
     try {
       for (let tries = 0; tries < MAX_INITIAL_DRAWS; tries++) {
         const { randomNumbers } = effects;
         effects.walkKey = mix(keyAt(draws.seed, draws.start), tries);
-        this.#listInitial(visitor, { isRepeated });
+        this.#listInitial(visitor);
         if (draws.successors > successors || effects.randomNumbers === randomNumbers) return;
       }
     } finally {
@@ -118,7 +116,7 @@ export class TlaSystem implements TransitionSystem<State> {
     }
   }
 
-  #listInitial(visitor: InitialVisitor, { isRepeated = false } = {}): void {
+  #listInitial(visitor: InitialVisitor): void {
     const machine = this.#machine;
     const { now, effects } = machine;
     const visit = (): boolean => {
@@ -132,9 +130,7 @@ export class TlaSystem implements TransitionSystem<State> {
       now.set(values);
       return goesOn;
     };
-    const list = () => machine.initial({ state: visit, fault: (fault) => visitor.fault(fault) });
-    if (isRepeated) effects.aside(list);
-    else effects.searching(list);
+    effects.initially(() => machine.initial({ state: visit, fault: (fault) => visitor.fault(fault) }));
   }
 
   successors(state: State, visitor: StepVisitor<State>): void {
@@ -261,6 +257,8 @@ export class TlaSystem implements TransitionSystem<State> {
 
   #evaluate(predicate: Predicate | undefined, state: State, after?: State): Truth {
     load(this.#machine, state, after);
-    return this.#machine.effects.searching(() => resultOrFault(present(predicate)));
+    const { effects } = this.#machine;
+    const evaluate = () => resultOrFault(present(predicate));
+    return state.level === 1 && after === undefined ? effects.initially(evaluate) : effects.searching(evaluate);
   }
 }

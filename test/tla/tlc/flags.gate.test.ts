@@ -192,13 +192,33 @@ Total == PrintT(<<TLCGet(1), TLCGet("stats").traces>>)`;
   test.each([
     ["-generate", "CONSTRAINT Count", "<<51, 5>>"],
     ["-generate", "ACTION_CONSTRAINT Count", "<<50, 5>>"],
-    ["-generate", "INVARIANT Count", "<<55, 5>>"],
+    ["-generate", "INVARIANT Count", "<<51, 5>>"],
+    ["-simulate", "INVARIANT Count", "<<101, 5>>"],
     ["-generate", "CONSTRAINT Never ACTION_CONSTRAINT Count", "<<0, 5>>"],
     ["-simulate", "CONSTRAINT Count", "<<101, 5>>"],
   ])("%s has the effects of `Init` once, and those of %s for each checked step", async (flag, section, total) => {
     const path = write(COUNTING, `INIT Init NEXT Next POSTCONDITION Total CHECK_DEADLOCK FALSE ${section}`);
     const { status, text } = await tlc(path, flag, "num=5", "-depth", "10");
     expect([status, text.match(/^("listed"|<<.*)/gm)]).toEqual([0, ['"listed"', total]]);
+  });
+
+  describe.each(["-generate", "-simulate"])("%s treats initial states as TLC does", (flag) => {
+    test.each([
+      ["`Init` counts", String.raw`TLCSet(1, TLCGet(1) + 1) /\ x = TLCGet(1)`, "Count", "x % 100 = 1", 0],
+      ["`Init` reads what steps count", "x = TLCGet(1)", "Count", String.raw`TLCGet("level") > 1 \/ x = 0`, 0],
+      ["an invariant reads it", String.raw`x = 0 /\ TLCSet(1, 0)`, "Count", "x = 0 => TLCGet(1) < 3", 0],
+      ["one of many violates an invariant", String.raw`x \in 1..200`, "TRUE", "x # 1", 12],
+      ["most are outside a constraint", String.raw`x \in 1..40`, "x < 2 \\/ x > 100", "x # 301", 12],
+    ])("%s", async (_, init, constraint, invariant, status) => {
+      const body = `VARIABLE x ASSUME TLCSet(1, 0)
+Count == TLCSet(1, TLCGet(1) + 1)
+Init == ${init}
+Next == x' = x + 100
+Inside == ${constraint}
+Inv == ${invariant}`;
+      const path = write(body, "INIT Init NEXT Next INVARIANT Inv CONSTRAINT Inside");
+      expect((await tlc(path, flag, "num=3", "-depth", "5", "-seed", "1")).status).toBe(status);
+    });
   });
 
   test.each(["-generate", "-simulate"])("%s tells the number of the run, also to its replay", async (flag) => {
