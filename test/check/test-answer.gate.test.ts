@@ -139,6 +139,7 @@ describe("a long random run", () => {
 
   it.each([
     "action Up { n += 1 }",
+    "action Up(i in 1..2) { n += [3, 4][i] + sum([1]) }",
     "const Port = 8080  var port: int = Port  action Up { when port == Port  n += 100 }",
     "var up: bool = true  action Up { when up  n += 1 }  action Close { up := false }",
     "var odd: bool = false  action Up { n += 1  if n mod 3 == 0 { odd := not odd } }",

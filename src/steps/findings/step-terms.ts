@@ -1,8 +1,9 @@
 import { present } from "../../base/present.js";
+import { unlessThrown } from "../../base/unless-thrown.js";
 import type { StepTerms } from "../../engine/language.js";
 import { resultOrFault } from "../../engine/transition-system.js";
 import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
-import { Frame } from "../../typed/interpreter/semantics/frame.js";
+import { Frame, UnboundName } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { withinWork } from "../../typed/interpreter/semantics/work.js";
 import {
@@ -72,7 +73,10 @@ export function stepTermsOf(model: Model): StepTerms<Expr> {
     if (expr.type.kind !== "int" && expr.type.kind !== "range") return undefined;
     // Within a recursion, the caller cannot know yet that a definition reads the state.
     if (hasPart(expr, model.definitions, (part) => describe(part).kind === "variable")) return undefined;
-    const value = resultOrFault(() => withinWork(MAX_WORK, () => evaluate(expr, new Frame(programOf(model)))));
+    // An index is no operand, so the caller takes `[3, 4][i]` for a constant.
+    const value = unlessThrown([UnboundName], () =>
+      resultOrFault(() => withinWork(MAX_WORK, () => evaluate(expr, new Frame(programOf(model))))),
+    );
     return typeof value === "number" ? value : undefined;
   };
   const roots = [...parameters.map(({ set }) => set), ...statements.flatMap((each) => termsOf(each, model))];
