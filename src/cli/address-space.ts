@@ -9,7 +9,12 @@ import { readAddressLimit } from "../node/free-memory.js";
  */
 
 /** Bytes of address space with which Node can start all threads of a search. With less, V8 may end the process. */
-const MIN_ADDRESS_SPACE = 3e9;
+const MIN_ADDRESS_SPACE = 4e9;
+/** Node and the threads of the command reserve this much of it. */
+const OWN_ADDRESSES = 2.5e9;
+/** The number of memories that have to fit into the rest. If one does not, V8 ends the thread that asked for it. */
+const MEMORIES = 6;
+const PAGE = 2 ** 16;
 
 const FLAG = "--disable-wasm-trap-handler";
 
@@ -31,7 +36,9 @@ export function isRestartNeeded(): boolean {
  */
 export async function restartWithFewerAddresses(): Promise<void> {
   const { spawn } = await import("node:child_process");
-  const args = [...process.execArgv, FLAG, ...process.argv.slice(1)];
+  const room = Math.max(readAddressLimit(), MIN_ADDRESS_SPACE) - OWN_ADDRESSES;
+  const pages = Math.min(Math.floor(room / MEMORIES / PAGE), 2 ** 16);
+  const args = [...process.execArgv, FLAG, `--wasm-max-mem-pages=${pages}`, ...process.argv.slice(1)];
   const child = spawn(process.execPath, args, { stdio: ["inherit", "inherit", "inherit", "ipc"], detached: true });
   const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
   const forward = (signal: NodeJS.Signals): void => void child.kill(signal);

@@ -13,7 +13,7 @@ describe("with a limit on the address space", () => {
     if (process.platform !== "linux") context.skip("only Linux observes `ulimit -v`");
   });
 
-  it.each([40_000_000, 10_000_000, 3_000_000])("of %i kB specs are checked, tested and simulated", (kilobytes) => {
+  it.each([40_000_000, 10_000_000, 4_000_000])("of %i kB specs are checked, tested and simulated", (kilobytes) => {
     const check = run("sh", limited(kilobytes, "check", "specs/mutex.steps", "--workers", "64"));
     expect(check.stdout).toContain("3 states, 4 steps, depth 2, in ");
     expect(check.stderr).toBe("");
@@ -25,8 +25,8 @@ describe("with a limit on the address space", () => {
     expect(run("sh", limited(kilobytes, "check", "examples/01-counter.steps")).status).toBe(1);
   });
 
-  it("of 1000000 kB the search is refused", () => {
-    const { status, stderr } = run("sh", limited(1_000_000, "check", "specs/mutex.steps"));
+  it("of 3000000 kB the search is refused", () => {
+    const { status, stderr } = run("sh", limited(3_000_000, "check", "specs/mutex.steps"));
     expect(stderr).toMatch(/^error: the address space is limited .*\n$/);
     expect(status).toBe(3);
   });
