@@ -207,19 +207,28 @@ describe("simulate", () => {
         action Up { n := (n + 1) mod 4 }
         invariant Zero: n == 0
         invariant Small: n < 4
-        property Back: always eventually n == 0`,
+        property Back: always eventually n == 0
+        always possible Home: n == 0`,
     });
     const simulate = (flags: string) => everystep(["simulate", "a.steps", ...flags.split(" ")], { cwd });
     usePatientSupervisor();
-    const timed = simulate("--claim Small --time 0.2s --workers 2");
+    const timed = simulate("--claim Small --time 0.2s --workers 2 --seed 1");
     expect([timed.status, timed.stdout]).toEqual([0, expect.stringContaining("The time limit ended the simulation.")]);
-    const named = simulate("--claim Back");
-    expect([named.status, named.stdout]).toEqual([3, expect.stringMatching(/Not checked.*\n {2}property Back\n/)]);
+    const listed = expect.stringMatching(/Not checked.*\n {2}always possible Home\n\n/);
+    expect(simulate("--claim Home --seed 1")).toMatchObject({ status: 3, stdout: listed });
+    expect(simulate("--claim Home --claim Small --seed 1")).toMatchObject({ status: 3, stdout: listed });
+    const property = simulate("--claim Back --seed 1");
+    expect([property.status, property.stdout]).toEqual([1, expect.stringContaining("Back fails by stopping after")]);
+    expect(property.stdout).not.toContain("Not checked, because");
     expect(simulate("--claim Smal").status).toBe(2);
-    expect(JSON.parse(simulate("--format json").stdout)).toMatchObject({
+    expect(JSON.parse(simulate("--format json --seed 1").stdout)).toMatchObject({
       format: "everystep-simulate",
       claims: [{ name: "Zero", trace: { states: [{ values: { n: 0 } }, { values: { n: 1 } }] } }],
-      unchecked: [{ kind: "property", name: "Back" }],
+      // The runs for properties follow the others, so a violated invariant leaves them out.
+      unchecked: [
+        { kind: "property", name: "Back" },
+        { kind: "always possible", name: "Home" },
+      ],
     });
   });
 
