@@ -55,8 +55,12 @@ describe.each(["reference", "generated"] as const)("the %s engine", (engine) => 
   });
 
   test("lists the selected claims that it cannot check", async () => {
-    const text = `${counter}invariant I: x < 10\nreachable R: x > 9\nproperty P: always x == 0`;
-    expect(await run(text)).toMatchObject({ checked: [{ name: "I" }], unchecked: [{ name: "R" }, { name: "P" }] });
+    const text = `${counter}invariant I: x < 10\nreachable R: x > 9\nproperty P: always x == 0
+always possible H: x == 0`;
+    expect(await run(text)).toMatchObject({
+      checked: [{ name: "I" }, { name: "P" }],
+      unchecked: [{ name: "R" }, { name: "H" }],
+    });
     expect(await run(text, { claims: ["R"] })).toMatchObject({ checked: [], unchecked: [{ kind: "reachable" }] });
   });
 
