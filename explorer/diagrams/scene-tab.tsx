@@ -31,7 +31,7 @@ function ScenePanel({ session, shown }: { readonly session: Session; readonly sh
   const walk = example ?? shown.walk;
   const position = example?.steps.length ?? shown.position;
   const plain = usePart({ ...requestOf(session, shown), walk }, position);
-  const part = useMemo(() => (isPlaying ? { ...plain, isPlaying } : plain), [plain, isPlaying]);
+  const part = useMemo(() => (isPlaying ? { ...plain, isPlaying, game: walk } : plain), [plain, isPlaying]);
   const played = useMemo(() => {
     const { start, steps, end } = walk;
     return { start, steps: steps.slice(0, position), end: position === steps.length ? end : undefined };

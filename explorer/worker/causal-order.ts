@@ -17,6 +17,8 @@ export interface DiagramRequest {
   readonly first?: number | undefined;
   /** True if a player is to continue the walk. */
   readonly isPlaying?: boolean | undefined;
+  /** The whole game, with its last move. */
+  readonly game?: Walk | undefined;
 }
 
 /** Returns the content of a walk's diagram. A step back to an earlier state, or a failing one, is the last. */

@@ -50,7 +50,7 @@ export function listFaults(faults: readonly FaultResult[]): string[] {
   return nameFaults(faults, formatDuring);
 }
 
-export function formatFaultTitle(found: FaultResult): string {
+export function formatFaultTitle(found: Pick<FaultResult, "fault" | "during" | "step">): string {
   const during = formatDuring(found);
   return isAssertion(found) ? `an assertion fails in ${during}` : `error in ${during}`;
 }

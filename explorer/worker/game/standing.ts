@@ -1,11 +1,13 @@
 import type { StepperStep } from "everystep";
 import { cached } from "../../../src/base/cached.js";
 import { present } from "../../../src/base/present.js";
+import { describeStart } from "../../../src/check/outcome/trace.js";
 import { asLabelStep } from "../../../src/engine/label-step.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { Conjunct } from "../../../src/engine/temporal.js";
 import { type Fault, type Truth, visitBranches } from "../../../src/engine/transition-system.js";
 import { engineOf } from "../../../src/explore/engine-of.js";
+import type { Failure } from "../../../src/explore/failure.js";
 import { type CheckedProperty, checkProperties, statesAlong } from "../../../src/explore/runs/loops.js";
 import type { Stepper } from "../../../src/explore/stepper.js";
 import { formatOneLine } from "../../../src/report/explain-violation.js";
@@ -13,6 +15,7 @@ import { joinWords, pluralize } from "../../../src/report/phrases.js";
 import { isSameDatum } from "../../../src/report/plain-data.js";
 import { sanitize } from "../../../src/report/printable-text.js";
 import { formatRises } from "../../../src/report/rising-loop.js";
+import { formatFaultTitle } from "../../../src/report/runtime-errors.js";
 import { formatStep } from "../../../src/report/step.js";
 import { formatArguments, formatBindings, inLanguage } from "../../../src/report/values.js";
 import type { SpecInput, Walk } from "../../types.js";
@@ -40,6 +43,8 @@ export interface Standing {
   /** True if a stop here would decide a property. */
   readonly mayStop: boolean;
   readonly win?: Win;
+  /** What the picture of the last state marks, if that state decides the game. */
+  readonly failure?: Failure;
 }
 
 interface StandingRequest {
@@ -147,7 +152,9 @@ function judgeLoop(
   const { length } = walk.steps;
   const claims = namesOf([found.claim], stepper.model);
   const news = `✗ You broke ${claims}${found.kind === "broken" ? describeCase(found.part) : ""}`;
-  if (since === undefined) return { text: `${news}.`, tone: "bad", win: { kind: "broken", claims, at: length } };
+  const failure = found.kind === "broken" ? { violated: claims[0], why: explanationOf(found) } : {};
+  if (since === undefined)
+    return { text: `${news}.`, tone: "bad", win: { kind: "broken", claims, at: length }, failure };
 
   const states = [walk.start, ...walk.steps.map(({ state }) => present(state))];
   const turns = (end ? states.slice(-1) : states.slice(since, -1)).map(
@@ -177,7 +184,11 @@ function judgeLoop(
   const { rising } = found;
   const leaves = rising?.leaves ? ` Later rounds may leave ${sanitize(joinWords(rising.leaves))}.` : "";
   const fair = `${rising ? `, ${formatRises(rising)}` : ""}, and that is fair`;
-  return { text: `${news}: ${behaviour}${end ? "" : fair}.${twin}${leaves}`, tone: "bad", win };
+  return { text: `${news}: ${behaviour}${end ? "" : fair}.${twin}${leaves}`, tone: "bad", win, failure };
+}
+
+function explanationOf({ part, explain }: Extract<CheckedProperty, { kind: "broken" }>): Failure["why"] {
+  return { text: part.clause().text, value: false, bindings: part.bindings, parts: [], failing: explain?.() };
 }
 
 /** Names the case of a `forall`: `for i = 2`, or `for P(2)` if the formula asks where `P(i)` is. */
@@ -287,14 +298,18 @@ function findViolation(
     const mayBeStuck = steps[at]?.step.isCrash || at === steps.length;
     const ending = mayBeStuck ? stepper.ending(steps[at - 1]?.state ?? start) : undefined;
     const where = `in state ${at}${beyond}`;
-    if (ending === "deadlock")
-      return won(`Deadlock: the run is stuck ${where}, and may not stop there`, "broken", ["deadlock"], at);
+    if (ending === "deadlock") {
+      const result = won(`Deadlock: the run is stuck ${where}, and may not stop there`, "broken", ["deadlock"], at);
+      return at === steps.length ? { ...result, failure: { violated: ending } } : result;
+    }
     if (typeof ending === "object" && "fault" in ending)
       return won(describeFault(ending.fault, where, model), "error", ["deadlock"], at);
   }
   if (typeof end !== "object") return undefined;
   const when = `with move ${steps.length + 1}, ${formatStep(end.step)}${beyond}`;
-  return won(describeFault(present(end.fault), when, model), "error", [], steps.length);
+  const [fault, { step }] = [present(end.fault), end];
+  const error = formatFaultTitle({ fault, step, during: describeStart(step, model.language?.name) });
+  return { ...won(describeFault(fault, when, model), "error", [], steps.length), failure: { error, failing: step } };
 }
 
 function describeFault({ kind, message, span }: Fault, when: string, { source }: Outline): string {

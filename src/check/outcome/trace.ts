@@ -123,7 +123,7 @@ export function placeOfFault<S>(
 }
 
 /** `Read(John)`, `P(2) at Li3`, `lose road[John]` */
-function describeStart(step: TraceStep, language: LanguageName | undefined): string {
+export function describeStart(step: TraceStep, language: LanguageName | undefined): string {
   const { from } = step.written ?? step;
   return step.kind === "label" ? `${describeActor(step)} at ${from}` : describeActor(step, language);
 }

@@ -52,12 +52,17 @@ export function listFailings({ failing = [], bindings }: Explanation): readonly 
   });
 }
 
-/** Returns the text at which a step out of the last state has its error, with the values that it reads. */
-export function formatErrorReason(trace: Trace, model: Outline, failing: TraceStep): string | undefined {
+/** Returns the error of a step out of the last state. */
+export function faultOfStep(trace: Trace, model: Outline, failing: TraceStep) {
   const [engine, last] = [engineOf(model), trace.states.at(-1)];
   const keyOf = (step: TraceStep) => [step.name, step.arguments, step.bindings];
   const branches = last === undefined ? [] : engine.branches(engine.stateOf(last.values));
-  const fault = branches.find((each) => each.fault && isSameDatum(keyOf(each.step), keyOf(failing)))?.fault;
+  return branches.find((each) => each.fault && isSameDatum(keyOf(each.step), keyOf(failing)))?.fault;
+}
+
+/** Returns the text at which a step out of the last state has its error, with the values that it reads. */
+export function formatErrorReason(trace: Trace, model: Outline, failing: TraceStep): string | undefined {
+  const fault = faultOfStep(trace, model, failing);
   if (fault === undefined) return undefined;
   const values = formatReason({ text: "", value: false, bindings: [], parts: fault.parts }, trace, model);
   const isBareAssertion = fault.kind === "assert" && !fault.hasSentence;

@@ -2,11 +2,12 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
 import { starvedBy } from "../../check/temporal/confirm-lasso.js";
+import { explainFailure } from "../../check/temporal/explain-violation.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Engine } from "../../engine/engine.js";
 import type { Formula } from "../../engine/ltl.js";
 import type { Outline } from "../../engine/outline.js";
-import type { Rising, TraceStep } from "../../engine/result.js";
+import type { Failing, Rising, TraceStep } from "../../engine/result.js";
 import { type Conjunct, type Property, TooManyCases } from "../../engine/temporal.js";
 import { FaultAt, type Truth } from "../../engine/transition-system.js";
 import { engineFactoryOf, languageOf } from "../../languages.js";
@@ -29,6 +30,8 @@ export type PropertyStanding =
       readonly kind: "broken";
       readonly since: number | undefined;
       readonly part: Conjunct;
+      /** Says how a repeating behaviour violates that part. */
+      readonly explain?: () => readonly Failing[];
       readonly isFairByStates?: boolean;
       readonly rising?: Omit<Rising, "to"> | undefined;
     }
@@ -136,7 +139,9 @@ class WalkedPath<S> {
       const part = conjuncts[truths.indexOf(FALSE)];
       if (part === undefined || semantics.fairnessFault !== undefined) return { kind: "unchecked" };
       if (owed.length > 0) return { kind: "unfair", since, owed };
-      return { kind: "broken", since, part, isFairByStates: assumed.length > 0 };
+      const explain = () =>
+        explainFailure(part.clause(), lasso, formulas, table).failing.map((each) => this.#inWalk(each));
+      return { kind: "broken", since, part, explain, isFairByStates: assumed.length > 0 };
     };
     const rising = isStopped ? [] : this.#risingStandings(claim, standingOf);
     const standings = [...this.#lassos(isStopped).map(standingOf), ...rising];
@@ -158,6 +163,13 @@ class WalkedPath<S> {
       if (standing.kind !== "broken") return rising ? standing : [];
       return rising ? { ...standing, rising } : { kind: "narrow", since };
     });
+  }
+
+  /** A lasso does not count the stuttering steps of the walk. */
+  #inWalk(failing: Failing): Failing {
+    const indexOf = (at: number): number => this.#changes[at] ?? at;
+    if ("from" in failing) return { ...failing, from: indexOf(failing.from), state: indexOf(failing.state) };
+    return "state" in failing ? { ...failing, state: indexOf(failing.state) } : failing;
   }
 
   #prefix(): Lasso {

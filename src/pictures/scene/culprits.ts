@@ -1,7 +1,9 @@
 import { isStateInvariant, type Outline } from "../../engine/outline.js";
 import type { NamedValue, Trace } from "../../engine/result.js";
 import { attempt } from "../../explore/causality/claim-causes.js";
+import { listWaiting } from "../../explore/causality/waits.js";
 import { engineOf } from "../../explore/engine-of.js";
+import type { Failure } from "../../explore/failure.js";
 import type { SpaceTimeDiagram } from "../../report/messages/space-time-diagram.js";
 import { findWitnesses } from "../../report/messages/witnesses.js";
 import { isSameDatum } from "../../report/plain-data.js";
@@ -36,4 +38,14 @@ export function findCulprits(trace: Trace, model: Outline, diagram: SpaceTimeDia
     for (const { name } of witnesses) found.add(name);
   }
   return [...found];
+}
+
+/** Returns the process that starves in a loop whose claim names none: the only one that is neither done nor moves. */
+export function findStarved(trace: Trace, model: Outline, diagram: SpaceTimeDiagram, failure: Failure): string[] {
+  if (trace.loop === undefined) return [];
+  const moving = diagram.steps.slice(trace.loop.start + 1).map((each) => each?.actor);
+  const waiting = listWaiting(trace, model, failure) ?? [];
+  const idle = waiting.filter(({ step, participant }) => step && !moving.includes(participant));
+  const names = new Set(idle.map(({ participant }) => participant));
+  return names.size === 1 && idle.some(({ step }) => step?.kind === "label" || step?.process) ? [...names] : [];
 }

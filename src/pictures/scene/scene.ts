@@ -76,7 +76,7 @@ function compose(trace: Trace, model: Outline, failure: Failure): Stage["scene"]
   // In a deadlock, each card says why it waits.
   const reason = failure.violated === "deadlock" ? "" : scene.ending.reason;
   const ending = { ...scene.ending, reason, steps: trace.loop?.back && steps.length > MAX_LOOP_TEXT ? brief : steps };
-  const memory = memoryOf(scene, unrolled(trace), model, trace.loop?.back ?? failure.failing);
+  const memory = memoryOf(scene, unrolled(trace), model, trace.loop?.back, failure.failing);
   return {
     ...scene,
     cards: scene.cards.map((card) => ({ ...card, title: card.name })),

@@ -6,6 +6,7 @@ import type { Outline } from "../../../engine/outline.js";
 import type { Trace, TraceState, TraceStep } from "../../../engine/result.js";
 import { isInScope, shownName } from "../../../engine/scopes.js";
 import type { ProcessPosition } from "../../../engine/step-code.js";
+import { faultOfStep } from "../../../explore/causality/claim-reason.js";
 import { engineOf } from "../../../explore/engine-of.js";
 import { describeObstacles } from "../../../explore/runs/refusals.js";
 import { createStepper } from "../../../explore/stepper.js";
@@ -34,6 +35,8 @@ export interface Memory {
   readonly codes: readonly Code[];
   /** The shared variables. A table has a cell for each key. */
   readonly cells: readonly string[];
+  /** By cell: the comment beside the declaration of its variable. Only the last cell of a table has it. */
+  readonly comments: readonly string[];
   /** One for each frame of the scene. */
   readonly frames: readonly MemoryFrame[];
 }
@@ -68,6 +71,8 @@ export interface ProcessState {
 }
 
 const [MAX_KEYS, MAX_VALUE] = [12, 60];
+/** `var k: Proc = any  // has the turn`, or in PlusCal `k \in Proc, \* has the turn`. */
+const COMMENTED = /^(?:var | *(?:variables? +)?(?=\w+ *(?:= |\\in ).*\\\*))(\w+)\b.*? (?:\/\/|\\\*) +(.*)/gm;
 
 /** Returns the processes in a state, each with its label unless it is done, and with the locals that it uses there. */
 export function listProcesses(model: Outline, trace: Trace, values: readonly Datum[]): readonly ProcessPosition[] {
@@ -94,9 +99,10 @@ function formatLocals({ process, locals }: ProcessPosition, { variables }: Trace
   return texts.join(", ");
 }
 
-/** Describes the frames of a scene whose cards are the processes, in their order. `last`: a step after the states. */
-export function memoryOf(scene: Scene, trace: Trace, model: Outline, last: TraceStep | undefined): Memory {
-  const cells = listCells(trace);
+/** Describes the frames of a scene whose cards are the processes, in their order. The steps follow the states. */
+export function memoryOf(scene: Scene, trace: Trace, model: Outline, back?: TraceStep, failing?: TraceStep): Memory {
+  const [cells, last] = [listCells(trace), back ?? failing];
+  const error = failing && faultOfStep(trace, model, failing)?.span;
   const listed: (readonly [Span, Code])[] = [];
   const locate = (label: Span | undefined) => {
     const isKnown = label === undefined || listed.some(([span]) => isInside(label, span));
@@ -132,7 +138,10 @@ export function memoryOf(scene: Scene, trace: Trace, model: Outline, last: Trace
     const read = latest && kept.length > 0 ? { ...latest, cells: kept } : undefined;
     const waits = waitsIn(now, model);
     const processes = listProcesses(model, trace, now.values).map((position, at): ProcessState => {
-      const [name, place] = [formatProcess(position.process), locate(position.span)];
+      const [name, next] = [formatProcess(position.process), locate(position.span)];
+      // The statement that fails can lie behind the label of its step.
+      const isFailing = frame >= scene.endsAt && scene.cards[at]?.name === scene.frames.at(-1)?.actor;
+      const place = isFailing && listed.some(([span]) => isInside(error, span)) ? locate(error) : next;
       const procedure = listed[place.code]?.[1].procedure;
       const roles = scene.cards[at]?.title.split(" · ").slice(1) ?? [];
       const shows = scene.rows.filter(({ owner, isWords }) => isWords && owner === scene.cards[at]?.name);
@@ -153,7 +162,11 @@ export function memoryOf(scene: Scene, trace: Trace, model: Outline, last: Trace
     });
     frames.push({ processes, values, read, write: written.length > 0 ? { frame, cells: written } : before?.write });
   }
-  return { codes: listed.map(([, code]) => code), cells: cells.map(({ name }) => name), frames };
+  const declared = new Map([...model.source.text.matchAll(COMMENTED)].map(([, name, text = ""]) => [name, text]));
+  const comments = cells.map(({ slot }, at) =>
+    cells[at + 1]?.slot === slot ? "" : sanitize(declared.get(trace.variables[slot]?.name) ?? ""),
+  );
+  return { codes: listed.map(([, code]) => code), cells: cells.map(({ name }) => name), comments, frames };
 }
 
 /** Splits a variable into cells if it has the same few keys in all states. In TLA+, such a table can be a sequence. */

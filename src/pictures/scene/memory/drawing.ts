@@ -136,10 +136,12 @@ function drawCells(pen: Pen): Shape {
     if (card === undefined || card.x === cell.x || access.frame !== at) return [];
     const [side, reach] = [Math.sign(card.x - cell.x), card.height / 2 - 10];
     const y = Math.max(card.y - reach, Math.min(card.y + reach, cell.y));
-    const ends = [
-      { x: card.x - side * (card.width / 2 + 3), y },
-      { x: cell.x + (side * cell.width) / 2, y: cell.y },
-    ];
+    const tip = { x: cell.x + (side * cell.width) / 2, y: cell.y };
+    const isAbove = Math.abs(card.x - cell.x) < card.width / 2;
+    const start = isAbove
+      ? { x: tip.x + 50, y: card.y + card.height / 2 + 3 }
+      : { x: card.x - side * (card.width / 2 + 3), y };
+    const ends = [start, tip];
     const [line, look] = [
       access === write ? ends : ends.toReversed(),
       { stroke: colourFor(access), "stroke-width": 2.5 },
@@ -154,11 +156,14 @@ function drawCells(pen: Pen): Shape {
     const [box, y] = [bandOf(panel, bottom + 1, height - 2, 4), bottom + 3];
     const marks = [write, read].flatMap((access) => (access?.cells.includes(cell) ? access : []));
     const ink = write?.frame === at && marks.includes(write) ? palette.onMark : palette.text;
-    bottom += height;
+    const comment = layout.comments[cell];
+    const below = comment ? drawText(comment, left, bottom + height - 2, palette.muted) : [];
+    bottom += height + (comment?.height ?? 0);
     return group(["cell", ...marks.map((each) => (each === write ? "last-write" : "last-read"))].join(" "), [
       ...marks.flatMap((access) => [mark(box, access), ...arrow(box, access)]),
       ...drawText(trim(name, font), left, y, ink),
       ...drawText(text, right, y + (isBelow ? font.lineHeight : 0), ink, "end"),
+      ...below,
     ]);
   });
   const hidden = memory.cells.length - shown.length;

@@ -6,7 +6,10 @@ import { clamp, fontOf, widthOf } from "../texts.js";
 import type { Code } from "./code.js";
 import type { Memory, ProcessState } from "./content.js";
 
-/* The cards stand on both sides of the memory, or above and below it. Only their code scrolls between frames. */
+/*
+ * The cards stand on both sides of the memory, or above and below it. With three cards, the memory has the fourth
+ * quarter, if it fits. Only their code scrolls between frames.
+ */
 
 export interface MemoryLayout {
   readonly font: Font;
@@ -22,6 +25,8 @@ export interface MemoryLayout {
   /** The height of each cell, and the most that the cells may have together. */
   readonly cells: readonly number[];
   readonly room: number;
+  /** By cell. There are none unless all fit below their cells. */
+  readonly comments: readonly Text[];
   /** By frame and card. */
   readonly views: readonly (readonly CardView[])[];
 }
@@ -78,7 +83,8 @@ export function placeValue(name: string, value: string, font: Font, { width }: S
   return { text, isBelow: widthOf(`${name}  ${value}`, font) > width - 2 * PAD };
 }
 
-function arrange({ codes, cells: names, frames }: Memory, { area, width }: Stage, size: number): MemoryLayout {
+function arrange(memory: Memory, { area, width }: Stage, size: number): MemoryLayout {
+  const { codes, cells: names, frames } = memory;
   const [font, small] = [{ ...fontOf(size), lineHeight: Math.round(1.25 * size) }, fontOf(Math.max(14, size - 2))];
   const [count, head, isUpright] = [frames[0]?.processes.length ?? 0, font.lineHeight + 6, width < MIN_WIDTH];
   const values = names.map((_, at) => [...new Set(frames.map((frame) => frame.values[at] ?? ""))]);
@@ -88,13 +94,19 @@ function arrange({ codes, cells: names, frames }: Memory, { area, width }: Stage
   );
   const wanted = Math.max(7.5 * small.size, ...widths) + 2 * PAD;
   const panelWidth = isUpright ? area.width : Math.min(wanted, Math.round(0.26 * area.width));
-  const cardWidth = isUpright ? area.width : Math.floor((area.width - panelWidth) / 2 - GAP);
   const cells = names.map((name, at) => {
     const all = (values[at] ?? []).map((value) => placeValue(name, value, font, { width: panelWidth, height: 0 }));
     return font.lineHeight + 6 + Math.max(...all.map(({ text, isBelow }) => (isBelow ? text.height : 0)));
   });
   const rim = head + 2 * small.lineHeight + 12;
-  const room = Math.min(sum(cells), (isUpright ? 0.4 : 1) * area.height - rim - BELOW);
+  const isQuartered = !isUpright && count === 3 && sum(cells) + rim + BELOW <= (area.height - ROW_GAP) / 2;
+  const between = isQuartered ? GAP : panelWidth + 2 * GAP;
+  const cardWidth = isUpright ? area.width : Math.floor((area.width - between) / 2);
+  const most = (isUpright ? 0.4 : isQuartered ? 0.5 : 1) * area.height - rim - BELOW;
+  const wrapped = memory.comments.map((text) => wrap([text], fontOf(14), panelWidth - 2 * PAD));
+  const hasComments = !isUpright && sum(cells) + heightOf(wrapped) <= most;
+  const comments = hasComments ? wrapped : [];
+  const room = Math.min(sum(cells) + heightOf(comments), most);
 
   const labels = codes.flatMap(({ lines }) => lines.map(({ label }) => widthOf(label, { ...small, isBold: true })));
   const gutter = Math.min(Math.max(0, ...labels) + 8, cardWidth / 3);
@@ -110,9 +122,9 @@ function arrange({ codes, cells: names, frames }: Memory, { area, width }: Stage
   const height = Math.min(needed + 4, Math.floor((free + ROW_GAP) / rows - ROW_GAP));
 
   const top = area.y - area.height / 2;
-  const above = isUpright ? Math.ceil(count / 2) : 0;
+  const above = isUpright ? Math.ceil(count / 2) : Number(isQuartered);
   const panel = {
-    x: area.x,
+    x: area.x + (isQuartered ? (GAP + panelWidth) / 2 : 0),
     y: top + above * (height + ROW_GAP) + (room + rim) / 2,
     width: panelWidth,
     height: room + rim,
@@ -134,7 +146,7 @@ function arrange({ codes, cells: names, frames }: Memory, { area, width }: Stage
     });
     views.push(own);
   }
-  return { font, small, cards, panel, head, gutter, lines, cells, room, views };
+  return { font, small, cards, panel, head, gutter, lines, cells, room, comments, views };
 }
 
 function placeLines({ lines }: Code, font: Font, small: Font, width: number): readonly PlacedLine[] {
