@@ -8,14 +8,17 @@ import { GameExports } from "../game/game-exports.jsx";
 import { TargetsWithRoads } from "../game/road-targets.jsx";
 import { useKeptFocus } from "../game/targets.jsx";
 import { downloadFile, stemOf } from "../page/files/local-files.js";
+import { isSceneTable } from "../page/layout.js";
 import type { Session, Shown } from "../page/session/session.js";
 import { Loading } from "../page/widgets/loading.jsx";
 import { useReply } from "../page/widgets/use-reply.js";
 import "./diagram.css";
 import { describeExample, useExample } from "./example-run.jsx";
 import "./scene.css";
+import { subjectOf } from "./frame-table.js";
 import { inPage } from "./scene-in-page.js";
 import { ScenePicture } from "./scene-picture.jsx";
+import { SceneTable } from "./scene-table.jsx";
 import { requestOf, usePart } from "./space-time-walk.jsx";
 
 /** The picture of the state that is shown. Until a step is taken, a model that holds shows the end of its example. */
@@ -67,25 +70,31 @@ function ScenePanel({ session, shown }: { readonly session: Session; readonly sh
       `${stemOf(spec.file)}-${position}.svg`,
       await session.workers.stepper.call("sceneSvg", { request: part, index }),
     );
+  const hasTable = !isPlaying && subjectOf(scene) !== undefined;
+  const isTable = hasTable && isSceneTable.value;
   return (
     <div class={isPlaying ? "diagram scene playing" : "diagram scene"} ref={panel}>
       {bar}
-      <ScenePicture
-        scene={scene}
-        index={index}
-        overlay={(stage, drawn) =>
-          moves && (
-            <TargetsWithRoads
-              {...{ session, spec, index }}
-              walk={played}
-              stage={stage}
-              drawn={drawn}
-              moves={moves}
-              take={({ step }) => play(session, played, [step])}
-            />
-          )
-        }
-      />
+      {isTable ? (
+        <SceneTable scene={scene} index={index} />
+      ) : (
+        <ScenePicture
+          scene={scene}
+          index={index}
+          overlay={(stage, drawn) =>
+            moves && (
+              <TargetsWithRoads
+                {...{ session, spec, index }}
+                walk={played}
+                stage={stage}
+                drawn={drawn}
+                moves={moves}
+                take={({ step }) => play(session, played, [step])}
+              />
+            )
+          }
+        />
+      )}
       <div class="tools">
         {example && <p class="muted">{describeExample(example)}</p>}
         {example && (
@@ -98,6 +107,11 @@ function ScenePanel({ session, shown }: { readonly session: Session; readonly sh
             The next step {walk.back.rising ? "leads to a state like" : "returns to"} state {walk.back.to}, and so on
             for ever.
           </p>
+        )}
+        {hasTable && (
+          <button type="button" class={isTable ? "" : "as-table"} onClick={() => (isSceneTable.value = !isTable)}>
+            {isTable ? "As cards" : "As a table"}
+          </button>
         )}
         {isPlaying && <GameExports session={session} spec={spec} walk={walk} />}
         <button type="button" class="save" onClick={() => save().catch(session.reportError)}>

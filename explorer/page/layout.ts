@@ -31,6 +31,8 @@ export const isCalm = signal(false);
 
 /** Whether the spec has a scene; undefined until that is known. Without one, the diagram takes its place. */
 export const hasScene = signal<boolean | undefined>(undefined);
+/** True if a scene that has a table shows it in place of its cards. */
+export const isSceneTable = signal(false);
 const offeredView = computed(() => (view.value === "Scene" && hasScene.value === false ? "Space-time" : view.value));
 
 export const tabs = computed(() => TABS.filter((tab) => tab !== "Spec" || isNarrow.value));

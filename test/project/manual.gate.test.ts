@@ -34,11 +34,19 @@ describe("the manual", () => {
         ...declaredModels(read(path)).map((name) => `model=${name}`),
         ...declaredRuns(read(path)).map(({ name }) => `run=${name}`),
       ]
-        .flatMap((anchor) => [anchor, `${anchor}&scene`, `${anchor}&play`, `${anchor}&diagram`])
+        .flatMap((anchor) => [
+          anchor,
+          `${anchor}&scene`,
+          `${anchor}&scene=table`,
+          `${anchor}&play`,
+          `${anchor}&diagram`,
+        ])
         .concat("scene", "play", "graph");
     // test/specs/lessons.slow.test.ts follows the links to proofs.
     const toModels = links.filter(({ anchor = "" }) => !/^proof(&|$)/.test(anchor));
-    expect(toModels.filter(({ path, anchor = "" }) => !anchors(path).includes(anchor))).toEqual([]);
+    expect(
+      toModels.filter(({ path, anchor = "" }) => !anchors(path).includes(anchor.replace(/&state=\d+$/, ""))),
+    ).toEqual([]);
   });
 
   it("describes each spec in one line, except the bugs, which have their own page", () => {

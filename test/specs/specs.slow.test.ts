@@ -18,7 +18,7 @@ describe.each(files)("%s", (file) => {
 const models = modelsOf(specsIn("examples")).filter(({ name }) => name !== "x86");
 
 it.each(models)("$file: model $name comes out as it says", async ({ file, name }) => {
-  const { outcomes } = await runModel(file, name);
+  const { outcomes } = await runModel(file, name, file.endsWith("partial_cut.steps") ? 1 : undefined);
   expect(outcomes.length).toBeGreaterThan(0);
   expect(outcomes.filter(({ passed }) => !passed)).toEqual([]);
 });

@@ -9,14 +9,17 @@ const exampleOf = (name: string): string => textOf(`examples/${name}.steps`);
 /** Checks every claim with the constants of a model, also those that the model does not name. */
 async function failuresOf(text: string, name?: string) {
   const { model, diagnostics } = compile(text.replaceAll(/\{\s*fails \w+\s*\}/g, "{ }"), { model: name });
-  const { claims, faults } = await check(model ?? expect.unreachable(diagnostics[0]?.message), { continue: true });
+  // With a seed, the check also seeks rising loops.
+  const options = { continue: true, seed: 1 };
+  const { claims, faults } = await check(model ?? expect.unreachable(diagnostics[0]?.message), options);
   expect(faults).toEqual([]);
   return claims.filter(({ status }) => status !== "holds");
 }
 
 /** Expects that exactly one claim fails. Returns the sentences of its trace, and what its last state shows. */
 async function storyOf(example: string, model: string, claim: string) {
-  const failures = await failuresOf(exampleOf(example), model);
+  // Only the partial cut has a constraint, beyond which its terms rise.
+  const failures = (await failuresOf(exampleOf(example), model)).filter(({ status }) => status !== "holds within");
   expect(failures.map(({ name }) => name)).toEqual([claim]);
   const { states, loop } = present(failures[0]?.trace);
   const shown = Object.fromEntries(present(states.at(-1)).shows.map((line) => [line.name, wordsOf(line)]));
@@ -80,24 +83,23 @@ it("lets the old announcement win everywhere if the clock is not updated", async
 
 it("lets two servers depose each other in a loop", async () => {
   const { sentences, loop } = await storyOf("partial_cut", "cut", "Settles");
-  expect([...sentences.slice(present(loop).start), loop?.back?.says]).toEqual([
-    "West wins the election",
+  // Concurrent steps can come in either order.
+  expect([...sentences.slice(present(loop).start), loop?.back?.says].sort()).toEqual([
     "East hears no leader, and stands for election",
-    "Middle votes for East",
-    "West is deposed by East’s term",
-    "East wins the election",
-    "West hears no leader, and stands for election",
-    "Middle votes for West",
     "East is deposed by West’s term",
+    "East wins the election",
+    "Middle votes for East",
+    "Middle votes for West",
+    "West hears no leader, and stands for election",
+    "West is deposed by East’s term",
+    "West wins the election",
   ]);
+  expect(loop?.rising?.rises).toMatchObject([{ variables: expect.arrayContaining(["term"]), by: 2 }]);
 });
 
-it.each(["pre_vote", "connected", "cut"])("one bit of a term tells a later one in model %s", async (model) => {
+it.each(["pre_vote", "connected", "cut"])("no message is more than a term ahead in model %s", async (model) => {
   const counted = exampleOf("partial_cut")
-    .replace("type Term = even | odd", "type Term = 0..")
-    .replace("[_: even]", "[_: 0]")
-    .replace("if term[s] == even then odd else even", "term[s] + 1")
-    .replace(/^property Settles.*$/m, "constraint Few: forall s in Server: term[s] < 6")
+    .replace(/^property Settles.*$/m, "")
     .concat("invariant Near: forall s in Server: forall m in inbox[s]: m.term - term[s] in {0, 1}");
   const failures = await failuresOf(counted, model);
   expect(failures.filter(({ status }) => status === "fails")).toEqual([]);

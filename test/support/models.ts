@@ -44,14 +44,15 @@ export function modelsOf(files: readonly string[]): { readonly file: string; rea
   });
 }
 
-/** Checks a model to the end, for every claim. */
+/** Checks a model to the end, for every claim. With a seed, it also seeks rising loops, as the command does. */
 export async function runModel(
   file: string,
   name: string,
+  seed?: number,
 ): Promise<{ readonly result: CheckResult; readonly outcomes: readonly ExpectationOutcome[] }> {
   const { model, diagnostics } = compileSpec(file, name);
   if (model?.chosen === undefined)
     throw new Error(diagnostics.map(({ code, message }) => `${code}: ${message}`).join("\n"));
-  const result = await check(model, { continue: true });
+  const result = await check(model, { continue: true, seed });
   return { result, outcomes: compareExpectations(result, model.chosen) };
 }

@@ -136,7 +136,7 @@ function Done({ session, spec, report }: DoneProps) {
       <div class={`verdict ${tone}`} role="status">
         <div class="headline">
           <strong>
-            <Prose text={headline} />
+            <Prose text={isBrief && isCalm.value ? headline.replace(ASIDES, "") : headline} />
           </strong>{" "}
           <Meaning status={status} outcomes={outcomes} shown={session.shown.value?.outcome} />
           {remark && <span class="remark">{remark}</span>}
@@ -217,6 +217,8 @@ function Done({ session, spec, report }: DoneProps) {
 }
 
 const MAX_OPEN_NOTES = 3;
+/** These sentences of a headline take nothing from a failure, so a projected page leaves their room to the picture. */
+const ASIDES = / (The trace is from|Also true without) [^.]*\./g;
 
 /** Folded, they take one line, which counts them and begins with the first. */
 function Assumptions({ lines, isHidden }: { readonly lines: readonly string[]; readonly isHidden: boolean }) {

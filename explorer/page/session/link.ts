@@ -8,7 +8,8 @@ import { VERDICT_MODES, type VerdictMode } from "../result/hidden-verdict.js";
  * `#specs/bakery.steps` or `#specs/byzantine.steps?model=four`, or a version, a full stop, and a snapshot as compressed
  * JSON. The query `?proof&every=N,T&without=Lemma&also=deadlock` opens the proof, `?model=four&scene` the scene,
  * `?play` its game, `?graph` the state graph, and `?run=late` a run in its model. Links are untrusted data.
- * `?diagram` opens the space-time diagram, even if there is a scene.
+ * `?diagram` opens the space-time diagram, even if there is a scene, and `&scene=table` the table of the scene.
+ * `?run=late&state=6` opens a run in that state.
  */
 
 const VERSION = "1";
@@ -56,6 +57,8 @@ export interface Snapshot {
   readonly proof?: ProofChoices | undefined;
   /** True if the walk is a game in the scene. */
   readonly isPlaying?: true | undefined;
+  /** True if the scene is shown as a table. */
+  readonly isSceneTable?: true | undefined;
   /** True if the page has only the verdict and a picture. */
   readonly isCalm?: true | undefined;
 }
@@ -107,7 +110,10 @@ export async function readLink(hash: string): Promise<string | Snapshot | undefi
   }
 }
 
-type ShortLink = Pick<SpecInput, "file" | "model"> & Pick<Snapshot, "run" | "tab" | "proof" | "isPlaying">;
+interface ShortLink extends Pick<SpecInput, "file" | "model">, Omit<Snapshot, "spec"> {
+  /** The index of the state in which the run opens. */
+  readonly position?: number | undefined;
+}
 
 /** Splits the path of a bundled spec from its query. */
 export function parsePath(path: string): ShortLink {
@@ -116,11 +122,13 @@ export function parsePath(path: string): ShortLink {
   const [every, without, also] = ["every", "without", "also"].map((key) => query.get(key)?.split(",").filter(Boolean));
   const model = query.get("model") ?? undefined;
   const run = query.get("run") ?? undefined;
-  if (query.has("play")) return { file, model, run, tab: "Scene", isPlaying: true };
-  if (query.has("scene")) return { file, model, run, tab: "Scene" };
-  if (query.has("graph")) return { file, model, run, tab: "State graph" };
-  if (query.has("diagram")) return { file, model, run, tab: "Space-time" };
-  return { file, model, run, ...(query.has("proof") && { tab: "Proof", proof: { every, without, also } }) };
+  const state = query.get("state") ?? "";
+  const link = { file, model, run, position: /^\d+$/.test(state) ? Number(state) : undefined };
+  if (query.has("play")) return { ...link, tab: "Scene", isPlaying: true };
+  if (query.has("scene")) return { ...link, tab: "Scene", isSceneTable: query.get("scene") === "table" || undefined };
+  if (query.has("graph")) return { ...link, tab: "State graph" };
+  if (query.has("diagram")) return { ...link, tab: "Space-time" };
+  return { ...link, ...(query.has("proof") && { tab: "Proof", proof: { every, without, also } }) };
 }
 
 function hasTranslation({ text, files = {} }: SpecInput): boolean {
@@ -164,6 +172,7 @@ export function parseSnapshot(data: unknown): Snapshot {
     comparison: optional(comparison, parseComparison),
     proof: optional(proof, parseProof),
     isPlaying: record(data).isPlaying === true || undefined,
+    isSceneTable: record(data).isSceneTable === true || undefined,
     isCalm: record(data).isCalm === true || undefined,
   };
 }

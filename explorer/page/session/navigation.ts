@@ -6,7 +6,7 @@ import type { SpecInput } from "../../types.js";
 import { bundledText } from "../../worker/spec-files.js";
 import { nameOf, newSpec } from "../files/local-files.js";
 import { keepsEditor } from "../first-view.js";
-import { activeTab, isCalm, openTab, restoreTab, type Tab } from "../layout.js";
+import { activeTab, isCalm, isSceneTable, openTab, restoreTab, type Tab } from "../layout.js";
 import { isSourceVisible } from "../panels.js";
 import { MENU, openDialog } from "../widgets/dialog.jsx";
 import { attempt, type Draft, type Origin, parseOrigin, unstored } from "./drafts.js";
@@ -27,6 +27,8 @@ import { sharedSnapshot } from "./shared-snapshot.js";
 
 interface Entry extends Snapshot {
   readonly origin?: Origin | undefined;
+  /** The state of the run that a short link names. */
+  readonly position?: number | undefined;
 }
 
 /** A short spec that fails. */
@@ -128,6 +130,7 @@ export function takeSnapshot(session: Session): Snapshot {
     verdict: verdict.value,
     proof: proofChoices.value,
     isPlaying: isPlaying.value || undefined,
+    isSceneTable: isSceneTable.value || undefined,
     isCalm: isCalm.value || undefined,
   };
 }
@@ -217,6 +220,7 @@ function show(session: Session, entry: Entry): void {
   const { spec, walk, run, tab, expressions = [], groupBy, comparison, verdict, proof, isPlaying, origin } = entry;
   restoreTab(tab ?? (spec.lab === undefined ? undefined : "Spec"), entry.isCalm === true && spec.lab === undefined);
   if (spec.text === newSpec().text && walk === undefined) openTab("Spec");
+  isSceneTable.value = entry.isSceneTable === true;
   session.expressions.value = expressions;
   session.groupBy.value = groupBy;
   session.comparison.value = comparison;
@@ -226,7 +230,8 @@ function show(session: Session, entry: Entry): void {
   // A link to another model of this spec shows what it announces, and no replay.
   if (run !== undefined || isPlaying || (origin === undefined && spec.file === session.spec.peek().file))
     forgetEarlierRun();
-  const opening = session.open(spec, { walk, run, verdict, isPlaying, result: savedResultOf(spec) });
+  const position = entry.position ?? walk?.position;
+  const opening = session.open(spec, { walk, run, position, verdict, isPlaying, result: savedResultOf(spec) });
   opening.then(() => renewAddress(session, spec)).catch(session.reportError);
   const line = spec.lab === undefined || !isSourceVisible.peek() ? undefined : firstExerciseLine(spec.text);
   session.line.value = line === undefined ? undefined : { line, isAtEnd: true };

@@ -46,8 +46,10 @@ const LONG_CHECK_MS = 1500;
 interface OpenOptions {
   /** The walk to show instead of the first failure. */
   readonly walk?: LinkedWalk | Trace | undefined;
-  /** The name of the run to show. It takes the place of the walk, except for its position. */
+  /** The name of the run to show. It takes the place of the walk. */
   readonly run?: string | undefined;
+  /** The state of that run, if not its last. */
+  readonly position?: number | undefined;
   /** True to show an initial state without a check. */
   readonly isUnchecked?: boolean;
   /** A saved result, which replaces the check. */
@@ -125,6 +127,8 @@ export class Session {
   #settingsRead: Promise<void> = Promise.resolve();
   /** The name of the latest run of the open spec. Its author returns to it after an edit. */
   #lastRun: string | undefined;
+  /** The initial state that the page has shown by itself, and not by the user's choice. */
+  #firstWalk: Walk | undefined;
   #lastViewId = 0;
   #moves: Promise<unknown> = Promise.resolve();
 
@@ -142,7 +146,8 @@ export class Session {
     return opening;
   }
 
-  async #open(spec: SpecInput, { walk, run, result, isUnchecked, verdict, isPlaying }: OpenOptions): Promise<void> {
+  async #open(spec: SpecInput, options: OpenOptions): Promise<void> {
+    const { walk, run, position, result, isUnchecked, verdict, isPlaying } = options;
     useLanguage(languageOfFile(spec.file));
     batch(() => {
       this.#switchTo(spec);
@@ -157,8 +162,7 @@ export class Session {
       this.run.value = { kind: "none" };
       return this.#showStart(spec);
     }
-    if (run !== undefined && this.verdict.peek() !== "hidden")
-      return this.#openRun(spec, run, walk && "position" in walk ? walk.position : undefined, result);
+    if (run !== undefined && this.verdict.peek() !== "hidden") return this.#openRun(spec, run, position, result);
     if (walk === undefined) {
       const checking = this.check(AUTOMATIC_CHECK_SECONDS, result);
       // A game does not wait for the check. If the spec has errors, the check reports them.
@@ -403,14 +407,25 @@ export class Session {
   }
 
   async #showResult(spec: SpecInput, outcomes: readonly Outcome[]): Promise<void> {
-    if (this.isPlaying.peek()) return this.#showStart(spec);
     const failure = outcomes.find(({ status, trace }) => status === "fails" && trace !== undefined);
+    if (this.isPlaying.peek()) return this.#showWinnableStart(spec, failure?.trace);
     const isHidden = this.verdict.peek() === "hidden";
     const hint = this.#hintRun.peek();
     if (hint !== undefined && !isHidden && (this.#isHintWanted || failure === hint.outcome))
       return this.showOutcome(hint.spec, hint.outcome);
     if (failure !== undefined && !isHidden) return this.showOutcome(spec, failure);
     if (isHidden || !(await this.#showFirstRun(spec))) await this.#showStart(spec);
+  }
+
+  /** Moves an untouched game to the first state of a counterexample. That would give a hidden verdict away. */
+  async #showWinnableStart(spec: SpecInput, trace: Trace | undefined): Promise<void> {
+    await this.#showStart(spec);
+    if (trace === undefined || trace.arbitrary || trace.omitted) return;
+    const { start } = await this.workers.stepper.call("replayTrace", { spec, trace });
+    this.enqueue(({ walk }) => {
+      const isOpen = walk === this.#firstWalk && this.isPlaying.peek() && this.verdict.peek() !== "hidden";
+      return isOpen && !isSameDatum(start.values, walk.start.values) && this.#show(spec, { start, steps: [] }, 0);
+    });
   }
 
   /** If the model holds, shows the run that was shown before, or else its first. Steps of the user stay. */
@@ -429,8 +444,9 @@ export class Session {
     const viewId = this.#lastViewId;
     const start = await this.workers.stepper.call("firstState", spec, this.#specCalls);
     if (spec !== this.#checkedSpec || spec === this.shown.peek()?.spec || viewId !== this.#lastViewId) return;
-    if (start === undefined) this.#showNothing();
-    else await this.#show(spec, { start, steps: [] }, 0);
+    if (start === undefined) return this.#showNothing();
+    this.#firstWalk = { start, steps: [] };
+    await this.#show(spec, this.#firstWalk, 0);
   }
 
   /** Shows a stored walk as far as its steps are enabled. Returns undefined if its first state is not found. */

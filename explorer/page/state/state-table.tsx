@@ -8,6 +8,7 @@ import { actorClass } from "../trace/actors.js";
 const MAX_NAMED_KEYS = 4;
 /** A narrow table with more rows continues beside itself. */
 const MAX_PANE_ROWS = 10;
+const TAGS = { added: "ins", removed: "del", false: "mark" } as const;
 
 export function ScalarList({ scalars }: { readonly scalars: Scalars }) {
   return (
@@ -182,7 +183,7 @@ function Collection({ elements: { form, shown, omitted } }: { readonly elements:
     <span class={form}>
       {isSet && "{"}
       {shown.map(({ text, mark }, at) => {
-        const Tag = mark === undefined ? "span" : mark === "added" ? "ins" : "del";
+        const Tag = mark === undefined ? "span" : TAGS[mark];
         return (
           <Fragment key={at}>
             {at > 0 && isSet && ", "}

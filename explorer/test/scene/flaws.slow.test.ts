@@ -19,7 +19,7 @@ async function flawsOfSteps(page: Page): Promise<readonly string[]> {
   const found: string[] = [];
   for (let state = 0; last > 0 && state <= last; state += 1) {
     await page.keyboard.press(state === 0 ? "Home" : "ArrowRight");
-    await page.locator(`.scene svg[aria-label^="State ${state}:"]`).waitFor();
+    await page.locator(`.scene [aria-label^="State ${state}:"]`).waitFor();
     found.push(...(await measureView(page)).flaws.map((flaw) => `state ${state}, ${describeFlaw(flaw)}`));
   }
   return found;
@@ -34,8 +34,12 @@ describe.skipIf(chromium === undefined)("on a projector", () => {
     if (/[?&]play/.test(target)) await page.locator(".game-bar .goal").waitFor();
     else if (!/[?&]proof/.test(target)) await waitForVerdict(page);
     // A verdict appears before its trace or run.
-    if (COURSE.includes(target) && !/[?&](play|proof|graph)/.test(target))
+    if (COURSE.includes(target) && !/[?&](play|proof|graph)/.test(target)) {
       await expectState(page).not.toMatch(/^State 0\b/);
+      // During a long check, the scene shows an example. It stays until the trace is drawn.
+      const [state] = (await page.locator("#state-title").innerText()).match(/State \d+/) ?? [];
+      if (target.includes("&scene")) await page.locator(`.scene [aria-label^="${state}:"]`).waitFor();
+    }
     return page;
   }
 

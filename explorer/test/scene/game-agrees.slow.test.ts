@@ -58,7 +58,9 @@ describe.each(cases)("a game of $file, model $model", ({ file, model }) => {
     const { model: outline } = await stepperOf(spec);
     const names = outline.claims.map(({ name }) => name);
     const selected = selectClaims(outline, undefined).map((claim) => names[claim]);
-    const { claims } = await check(outline, { claims: names, continue: true, maxStates: 20_000 });
+    // With a seed and no limit, the check also seeks rising loops.
+    const options = file.endsWith("partial_cut.steps") ? { seed: 1 } : { maxStates: 20_000 };
+    const { claims } = await check(outline, { claims: names, continue: true, ...options });
     for (const { name, status, trace, kind } of claims) {
       if (status !== "fails" || trace === undefined || !/invariant|property|deadlock/.test(kind)) continue;
       const { start, steps, back } = structuredClone(await replayTrace({ spec, trace }));

@@ -84,13 +84,23 @@ describe.skipIf(chromium === undefined)("a link to a game", () => {
     await expectState(page).toMatch(/^State [1-9]/);
   });
 
+  it.each([
+    ["seven_generals.steps?model=one_round", "traitors: {0, 1}"],
+    ["faulty_bus.steps?model=split", "signal: weak"],
+  ])("opens on a start that can be won: %s", async (link, start) => {
+    const page = await opened.open(`#examples/${link}&play`, PROJECTOR);
+    await expectText(page, ".game-bar").toContain(start);
+  });
+
   it("breaks the three generals in seven clicks, reviews the moves, and leads to the four", async () => {
     const page = await opened.open(THREE, PROJECTOR);
     // The goal takes a line above the button.
     await expectText(page, ".game-bar .goal").toContain("Obedience");
     const chooser = button(page, /^Choose traitor/);
+    // With Romanos, the first traitor, the game cannot be won.
+    await poll(() => chooser.textContent()).toContain("Michael");
     await chooser.click();
-    await expectText(page, ".choices [aria-current=true]").toContain("Romanos");
+    await expectText(page, ".choices [aria-current=true]").toContain("Michael");
     const [own, list] = [await chooser.boundingBox(), await page.locator(".choices").boundingBox()];
     expect(list?.y).toBeGreaterThan((own?.y ?? Infinity) + (own?.height ?? 0));
     await move(page, 1, "Michael", /^Steps of Romanos · loyal/);

@@ -5,15 +5,16 @@ import { allLinks } from "./links.js";
 
 const PAGE = "docs/algorithms/arc.md";
 
-/** For each link to a right model: words of its caption, and the sentence of its last step. */
+/** For each link to a right model: words of its caption, and the sentence of the step at which it opens. */
 const STORIES: Record<string, readonly [caption: string, last: string]> = {
   "examples/byzantine.steps?run=outvoted&scene": ["Michael lies to Zoe", "John hears from Michael"],
-  "examples/seven_generals.steps?run=two_traitors&scene": ["both lie", "the reports on general 6"],
+  "examples/seven_generals.steps?run=two_traitors&scene=table": ["both lie", "the reports on general 6"],
+  "examples/seven_generals.steps?run=same_lies&scene=table": ["outvote two lies", "the reports on general 2"],
   "examples/faulty_bus.steps?run=outvoted&scene": ["all four use high", "computer 4 tells the others"],
   "examples/cap.steps": ["The road is open", "returns the new value"],
   "examples/partial_cut.steps": ["East never stands", "East hears of West’s election"],
-  "examples/dijkstra.steps": ["only P(2) enters", "finds the flag of P(1) down"],
-  "examples/bakery.steps": ["P(1) wins the tie", "P(2) thinks that P(1) is away"],
+  "examples/dijkstra.steps?run=one_turns_back&state=12": ["only P(2) enters", "P(1) sees a flag, and turns back"],
+  "examples/bakery.steps?run=tie&state=6": ["P(1) wins the tie", "P(2) waits: choosing[1] is true"],
   "examples/clocks.steps?run=catching_up&diagram": ["P(2) is behind", "receives at time 11"],
   "examples/ties.steps": ["Their names decide", "By name, Anna is first"],
   "examples/announcements.steps?run=john_takes_over&scene": ["everybody keeps it", "Zoe hears that John is on duty"],

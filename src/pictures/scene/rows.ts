@@ -18,13 +18,20 @@ export interface Row {
   /** One for each state. */
   readonly texts: readonly string[];
   /** Present for a short function, such as a vector clock: its keys, and their values in each state. */
-  readonly strip?: { readonly keys: readonly string[]; readonly cells: readonly (readonly string[])[] } | undefined;
+  readonly strip?: Strip | undefined;
   /** The text with which most actors start. */
   readonly usual?: string | undefined;
   /** True if it gives way when room is short. */
   readonly isOptional: boolean;
   /** True for the label at which a process is. */
   readonly isLabel?: boolean;
+}
+
+export interface Strip {
+  readonly keys: readonly string[];
+  readonly cells: readonly (readonly string[])[];
+  /** For each state, the keys whose values are false. Of the row `heard`, `show false_heard` lists them. */
+  readonly lies?: readonly (readonly string[])[] | undefined;
 }
 
 /** A row before it is compared with those of the other actors. */
@@ -78,10 +85,24 @@ export function rowsOf({ states, variables: declared }: Trace, cast: Cast, drawn
       ({ owner, values, texts: [text = ""] }) => owner && hasForm(values[0], "said") && text.length <= MAX_ROLE,
     );
   const finishAll = (groups: readonly (readonly Draft[])[]) => groups.flatMap((all) => finish(all, cast));
-  const rows = finishAll([...shows.filter((all) => !isRole(all)), ...variables]);
+  const rows = withLies(finishAll([...shows.filter((all) => !isRole(all)), ...variables]), lines);
   // A row that is sometimes blank leaves its gap at the bottom.
   const hasGap = ({ texts, strip }: Row): number => Number(strip === undefined && texts.includes(""));
   return { rows: rows.sort((one, other) => hasGap(one) - hasGap(other)), roles: finishAll(shows.filter(isRole)) };
+}
+
+/** Turns each line `false_x` that lists keys of the strip `x` into marks of that. */
+function withLies(rows: readonly Row[], lines: readonly Draft[]): Row[] {
+  const isAbout = (line: Row, { owner, name, strip }: Row): boolean =>
+    strip !== undefined && line.owner === owner && line.name === `false_${name}`;
+  const lists = lines.filter(({ values }) => values.every((value) => hasForm(value, "set")));
+  const marking = lists.filter((line) => rows.some((row) => isAbout(line, row))).map(({ name }) => name);
+  return rows.flatMap((row) => {
+    if (marking.includes(row.name)) return [];
+    const own = lists.find((line) => isAbout(line, row));
+    const lies = own?.values.map((value) => (hasForm(value, "set") ? value.set.map((key) => formatDatum(key)) : []));
+    return lies && row.strip ? { ...row, strip: { ...row.strip, lies } } : row;
+  });
 }
 
 export function isBlank({ texts, strip }: Row, state: number): boolean {

@@ -24,7 +24,7 @@ export interface Cell {
 
 export interface Elements {
   readonly form: "set" | "seq";
-  readonly shown: readonly { readonly text: string; readonly mark: Mark | undefined }[];
+  readonly shown: readonly { readonly text: string; readonly mark: Mark | "false" | undefined }[];
   readonly omitted: number;
 }
 

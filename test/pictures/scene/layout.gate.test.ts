@@ -73,8 +73,9 @@ describe("nothing in a scene overlaps or is cut off", () => {
 
     ["rumour", "bored"],
     ["partial_cut", "cut"],
+    ["partial_cut", "collisions"],
   ])("in %s", async (name, model) => {
-    const scene = await sceneOfFailure(compile(read(`../../../examples/${name}.steps`), { model }));
+    const scene = await sceneOfFailure(compile(read(`../../../examples/${name}.steps`), { model }), 1);
     expect(flawsOf(present(scene))).toEqual([]);
   });
 });

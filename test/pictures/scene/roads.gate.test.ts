@@ -34,10 +34,13 @@ it.each([2, 3])("each of %i messages on a road has its own arrow, and lies on no
 });
 
 it.each([
-  [["Ask", "Paid"], 0],
-  [["attack", "retreat"], 1],
-])("of the messages %j, %i are black", async (kinds, count) => {
-  const svg = formatSceneSvg(await sceneOfSteps(sending(kinds)), 1);
+  [["Ask", "Paid"], "{}", 0],
+  [["attack", "retreat"], "{}", 0],
+  [["attack", "retreat"], "{A}", 1],
+  [["commit", "abort"], "{A}", 1],
+  [["Ask", "Bid", "Pay"], "{A}", 0],
+])("of the messages %j, with the traitors %s, %i are black", async (kinds, traitors, count) => {
+  const svg = formatSceneSvg(await sceneOfSteps(sending(kinds, `const Traitors: set of P = ${traitors}`)), 1);
   expect(svg.match(new RegExp(`class="letter sent">\\s*<rect[^>]*fill="${PALETTE.text}"`, "g")) ?? []).toHaveLength(
     count,
   );

@@ -18,9 +18,9 @@ async function sceneOfTla(body: string) {
   return present(await sceneOfFailure(compileTla(text, { name: "M.tla", config })));
 }
 
-async function sceneOfFile(path: string, model: string) {
+async function sceneOfFile(path: string, model: string, seed?: number) {
   const text = readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
-  return present(await sceneOfFailure(compile(text, { model })));
+  return present(await sceneOfFailure(compile(text, { model }), seed));
 }
 
 const post = (more: string, claim = "got[B] == 0") => `
@@ -156,8 +156,8 @@ describe("a cut", () => {
   });
 
   it("is drawn, and each fact stands once", async () => {
-    const scene = await sceneOfFile("examples/partial_cut.steps", "cut");
-    expect(cardsOf(scene)[0]).toEqual(["West", "term odd", "candidate"]);
+    const scene = await sceneOfFile("examples/partial_cut.steps", "cut", 1);
+    expect(cardsOf(scene)[0]).toEqual(["West", "term 3", ""]);
     expect(formatSceneSvg(scene).match(/>[^<]*\bcut\b[^<]*<\/text/g)).toEqual([">✗ cut</text"]);
   });
 

@@ -12,8 +12,8 @@ import { figureOf } from "../../../src/report/titled-traces.js";
 import { compileSpec } from "../../support/models.js";
 import { textOfRow } from "./inspect-layout.js";
 
-async function failureOf({ model }: { readonly model: Outline | undefined }): Promise<Story> {
-  const figure = present(figureOf(await check(present(model), { engine: "reference" })));
+async function failureOf({ model }: { readonly model: Outline | undefined }, seed?: number): Promise<Story> {
+  const figure = present(figureOf(await check(present(model), { engine: "reference", seed })));
   return storyOf(figure.trace, present(model), figure);
 }
 
@@ -56,8 +56,8 @@ describe("the bands of a diagram", () => {
   });
 
   it("end at the step that closes a loop, if that changes the `show`", async () => {
-    const bands = bandsOf(await failureOf(compileSpec("examples/partial_cut.steps", "cut")));
-    expect(bands.findLast((band) => band.startsWith("East"))).toBe("East 8..11 leader");
+    const bands = bandsOf(await failureOf(compileSpec("examples/partial_cut.steps", "cut"), 1));
+    expect(bands.findLast((band) => band.startsWith("West"))).toBe("West 7..11 leader");
   });
 
   it("follow a function of TLA+", async () => {

@@ -29,7 +29,7 @@ function run(declarations: string, ...steps: readonly string[]) {
   return { layOut, lines, text: (choices?: Partial<Choices>) => layOut(choices).blocks.flatMap(textOf) };
 }
 
-const signs = { added: "+", removed: "−", none: "" };
+const signs = { added: "+", removed: "−", false: "!", none: "" };
 
 function cellText({ text, old, elements }: Cell): string {
   if (elements !== undefined) return elements.shown.map((each) => signs[each.mark ?? "none"] + each.text).join(" ");

@@ -102,7 +102,7 @@ function formatLocals({ process, locals }: ProcessPosition, { variables }: Trace
 /** Describes the frames of a scene whose cards are the processes, in their order. The steps follow the states. */
 export function memoryOf(scene: Scene, trace: Trace, model: Outline, back?: TraceStep, failing?: TraceStep): Memory {
   const [cells, last] = [listCells(trace), back ?? failing];
-  const error = failing && faultOfStep(trace, model, failing)?.span;
+  const fault = failing && faultOfStep(trace, model, failing);
   const listed: (readonly [Span, Code])[] = [];
   const locate = (label: Span | undefined) => {
     const isKnown = label === undefined || listed.some(([span]) => isInside(label, span));
@@ -110,6 +110,12 @@ export function memoryOf(scene: Scene, trace: Trace, model: Outline, back?: Trac
     if (listing !== undefined) listed.push([listing.span, codeOf(listing, model)]);
     const code = listed.findIndex(([span]) => isInside(label, span));
     return { code, line: listed[code]?.[1].lines.findIndex(({ end }) => end > (label?.start ?? 0)) ?? -1 };
+  };
+  // A translated module is a copy, so only the origins of the error and of the code can be compared.
+  const locateError = (error: Span) => {
+    const [span] = listed.find(([each]) => isInside(error, model.source.origin(each))) ?? [];
+    const start = span && span.start + error.start - model.source.origin(span).start;
+    return start === undefined ? undefined : locate({ start, end: start });
   };
   const reads = new Map<string, readonly string[]>();
   const frames: MemoryFrame[] = [];
@@ -141,7 +147,7 @@ export function memoryOf(scene: Scene, trace: Trace, model: Outline, back?: Trac
       const [name, next] = [formatProcess(position.process), locate(position.span)];
       // The statement that fails can lie behind the label of its step.
       const isFailing = frame >= scene.endsAt && scene.cards[at]?.name === scene.frames.at(-1)?.actor;
-      const place = isFailing && listed.some(([span]) => isInside(error, span)) ? locate(error) : next;
+      const place = (isFailing && fault && locateError(model.source.origin(fault.span))) || next;
       const procedure = listed[place.code]?.[1].procedure;
       const roles = scene.cards[at]?.title.split(" · ").slice(1) ?? [];
       const shows = scene.rows.filter(({ owner, isWords }) => isWords && owner === scene.cards[at]?.name);

@@ -157,7 +157,7 @@ function drawCells(pen: Pen): Shape {
     const marks = [write, read].flatMap((access) => (access?.cells.includes(cell) ? access : []));
     const ink = write?.frame === at && marks.includes(write) ? palette.onMark : palette.text;
     const comment = layout.comments[cell];
-    const below = comment ? drawText(comment, left, bottom + height - 2, palette.muted) : [];
+    const below = comment ? drawText(comment, left, bottom + height, palette.muted) : [];
     bottom += height + (comment?.height ?? 0);
     return group(["cell", ...marks.map((each) => (each === write ? "last-write" : "last-read"))].join(" "), [
       ...marks.flatMap((access) => [mark(box, access), ...arrow(box, access)]),

@@ -52,6 +52,8 @@ const [GAP, ROW_GAP, MAX_ROWS] = [20, 8, 4];
 const MIN_WIDTH = 640;
 /** The room below the memory for the button of the steps that no process takes. */
 const BELOW = 26;
+/** The font of a comment, and the most pixels to which one widens the memory. */
+const [COMMENT, MAX_COMMENT] = [{ ...fontOf(14), lineHeight: 16 }, 160];
 
 /** Letters above 16 pixels need room for all the code. Returns undefined if a card cannot show its next line. */
 export function layOutMemory(memory: Memory, stage: Stage, isForced: boolean): MemoryLayout | undefined {
@@ -92,7 +94,8 @@ function arrange(memory: Memory, { area, width }: Stage, size: number): MemoryLa
   const widths = names.flatMap((name, at) =>
     ["false", ...(values[at] ?? [])].map((each) => widthOf(`${name}  ${each}`, font)),
   );
-  const wanted = Math.max(7.5 * small.size, ...widths) + 2 * PAD;
+  const short = memory.comments.map((text) => widthOf(text, COMMENT)).filter((each) => each <= MAX_COMMENT);
+  const wanted = Math.max(7.5 * small.size, ...widths, ...short) + 2 * PAD;
   const panelWidth = isUpright ? area.width : Math.min(wanted, Math.round(0.26 * area.width));
   const cells = names.map((name, at) => {
     const all = (values[at] ?? []).map((value) => placeValue(name, value, font, { width: panelWidth, height: 0 }));
@@ -103,7 +106,7 @@ function arrange(memory: Memory, { area, width }: Stage, size: number): MemoryLa
   const between = isQuartered ? GAP : panelWidth + 2 * GAP;
   const cardWidth = isUpright ? area.width : Math.floor((area.width - between) / 2);
   const most = (isUpright ? 0.4 : isQuartered ? 0.5 : 1) * area.height - rim - BELOW;
-  const wrapped = memory.comments.map((text) => wrap([text], fontOf(14), panelWidth - 2 * PAD));
+  const wrapped = memory.comments.map((text) => wrap([text], COMMENT, panelWidth - 2 * PAD));
   const hasComments = !isUpright && sum(cells) + heightOf(wrapped) <= most;
   const comments = hasComments ? wrapped : [];
   const room = Math.min(sum(cells) + heightOf(comments), most);
