@@ -158,6 +158,7 @@ describe("of every small model of the repository that claims something about beh
     "examples/bakery.steps",
     "specs/lamport_mutex.steps",
     "specs/lamport_slim.steps",
+    "specs/paxos_duel.steps",
     "specs/ricart_agrawala.steps",
     "specs/suzuki_kasami.steps",
   ];
@@ -170,7 +171,8 @@ describe("of every small model of the repository that claims something about beh
       // Without symmetry, which this test does not use, these have too many states.
       if (file === "specs/byzantine/echo.steps" || (file === "specs/byzantine/bracha.steps" && name !== "three"))
         return [];
-      // This one is large too, but expects no count.
+      // These are large too, but expect no count.
+      if (file === "specs/time/generals.steps") return [];
       if (file === "examples/job_queue/job_queue.steps" && name === "no_keys") return [];
       const isLarge = model?.chosen?.expectations.some((each) => each.kind === "states" && each.count > MOST);
       return isLarge ? [] : [{ file, name, model }];

@@ -35,7 +35,7 @@ function split(text: string): ReadonlyMap<string, string> {
   ]);
 }
 
-const PLACES = /^(span|\w+Spans?|source|tree|line|file|seconds|elapsed|start|end|edits|repair|memory|timings)$/;
+const PLACES = /^(span|\w+Spans?|source|tree|line|file|seconds|elapsed|start|end|edits|repair|memory|timings|instant)$/;
 
 function withoutPlaces(value: unknown): unknown {
   const keep = (key: string, part: unknown) => (PLACES.test(key) ? undefined : part instanceof Map ? [...part] : part);
