@@ -48,11 +48,11 @@ const stages = {
   async explorer() {
     await buildPages("explorer", "dist/site");
     write("dist/site/.nojekyll", ""); // GitHub Pages then serves the files as they are.
-    for (const path of filesIn("dist/site/assets", /\.js$/, out)) compress(path);
+    for (const path of filesIn("dist/site", /\.(js|css|html)$/, out)) compress(path);
   },
   async manual() {
     await buildPages("website/manual", "dist/site/manual");
-    for (const path of filesIn("dist/site/manual", /(\/search\.json|\.schema\.json|\.svg|\.html)$/, out))
+    for (const path of filesIn("dist/site/manual", /(\/search\.json|\.schema\.json|\.svg|\.html|\.css|\.js)$/, out))
       compress(path);
   },
   async page() {
