@@ -303,6 +303,11 @@ describe("an attempt to unroll", () => {
     expect([isDue(1000, { microseconds: 10 }), isDue(1000, { microseconds: 30 })]).toEqual([false, true]);
   });
 
+  test("is due if the queue alone takes as long as the attempt, also if the steps are costly", () => {
+    const isDueWith = (queue: number) => isDue(queue, { microseconds: 24, longestQueue: 10_000, level: 1 });
+    expect([isDueWith(2000), isDueWith(5000)]).toEqual([false, true]);
+  });
+
   test("needs a rest that is longer than listing the initial states", () => {
     expect([500, 1000].map((initialTime) => isDue(7000, { initialTime }))).toEqual([true, false]);
   });
