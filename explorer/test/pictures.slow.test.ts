@@ -43,14 +43,19 @@ function smallestText(diagram: Element): number {
 }
 
 function expectReadable({ flaws, arrows, rows }: Inspection, story: Story): void {
-  expect(flaws).toEqual([]);
+  // Ticks that share a row have the same dot.
+  const isSharedDot = (flaw: string) =>
+    story.merged?.includes(true) && /^(<g class="event .*) overlaps \1$/s.test(flaw);
+  expect(flaws.filter((flaw) => !isSharedDot(flaw))).toEqual([]);
   const isWide = arrows.some(({ label }) => label !== "");
   expect(arrows).toEqual(
     (isWide ? story.causality.arrows : selectArrows(story)).map(({ label, text, from = -1, to = -1 }) => {
       return { label: isWide ? squeeze(label ?? text) : "", from, to };
     }),
   );
-  expect(rows.slice(1)).toEqual(story.sentences.map((sentence) => expect.stringContaining(squeeze(sentence))));
+  expect(rows.slice(1)).toEqual(
+    story.sentences.map((sentence, at) => (story.merged?.[at + 1] ? "" : expect.stringContaining(squeeze(sentence)))),
+  );
 }
 
 describe.skipIf(chromium === undefined)("space-time diagrams in a browser", () => {
