@@ -38,7 +38,11 @@ function split(text: string): ReadonlyMap<string, string> {
 const PLACES = /^(span|\w+Spans?|source|tree|line|file|seconds|elapsed|start|end|edits|repair|memory|timings|instant)$/;
 
 function withoutPlaces(value: unknown): unknown {
-  const keep = (key: string, part: unknown) => (PLACES.test(key) ? undefined : part instanceof Map ? [...part] : part);
+  const keep = (key: string, part: unknown) => {
+    if (PLACES.test(key)) return undefined;
+    // The spans of instants have places as their keys.
+    return part instanceof Map ? [...(key === "spans" ? part.values() : part)] : part;
+  };
   return JSON.parse(JSON.stringify(value, keep));
 }
 
