@@ -3,10 +3,15 @@ import { type ClaimProof, type ProofResult, type ProofVerdict, worstOf } from ".
 
 /** Withholds each proof that is about another spec than the written one, as `grantHolds` does in a check. */
 export function withoutMisread(result: ProofResult, misreadings: readonly Gap[] = []): ProofResult {
-  if (misreadings.length === 0) return result;
+  return withoutProofsOf(result, misreadings, ({ reason, code }) => `${reason}: see the warning ${code}`);
+}
+
+/** Leaves each proved verdict undecided that a gap concerns. */
+export function withoutProofsOf(result: ProofResult, gaps: readonly Gap[], explain: (gap: Gap) => string): ProofResult {
+  if (gaps.length === 0) return result;
   const withheld = (verdict: ProofVerdict, name?: string): ProofVerdict | undefined => {
-    const [gap] = verdict.status === "proved" ? gapsOf(name, misreadings) : [];
-    return gap && { status: "undecided", reason: `${gap.reason}: see the warning ${gap.code}` };
+    const [gap] = verdict.status === "proved" ? gapsOf(name, gaps) : [];
+    return gap && { status: "undecided", reason: explain(gap) };
   };
   const claims = result.claims.map((claim): ClaimProof => {
     const { kind, name, doc, span } = claim;

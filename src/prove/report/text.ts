@@ -1,3 +1,4 @@
+import { ADVICE_ON_TICKS } from "../../doubts/half-ticks/violation.js";
 import { describeMailboxes } from "../../engine/assumed.js";
 import {
   type HasRemarks,
@@ -229,7 +230,7 @@ function listLimits(result: ProofResult): string[] {
   const overflow = `Integers that depend on ${joinWords(sources, "or")} are unbounded: their overflow is not covered.`;
   const meaning = `${overflow}${ignored.length === 0 ? "" : ` The ${subject} ignored.`}`;
   const deadlock = result.claims.some(isAboutDeadlock) ? [] : ["Not proved: the absence of deadlock."];
-  const halves = hasRemark(result, "whole ticks") ? ["Half ticks are not covered: `check` searches them."] : [];
+  const halves = hasRemark(result, "whole ticks") ? ["The proof does not cover half ticks."] : [];
   if (result.status === "proved") return [meaning, ...halves, ...deadlock];
   const hasScope = (result.scope !== undefined || halves.length > 0) && listNames(result, "proved").length > 0;
   return hasScope ? [`The verdict "proved" counts${formatScope(result)}.`, meaning] : [meaning];
@@ -268,8 +269,10 @@ function adviseOnHardStep(result: ProofResult, { source }: ProofDisplay): string
   return [`Lemmas with \`${exists}\` are hard to use. State what the step needs in one with only \`${forall}\`.`];
 }
 
-function listAdvice({ status, claims, openLemmas = [], errors, cut }: ProofResult): string[] {
+function listAdvice(result: ProofResult): string[] {
+  const { status, claims, openLemmas = [], errors, cut } = result;
   if (status !== "undecided") return [];
+  if (hasRemark(result, "fails between ticks")) return [ADVICE_ON_TICKS];
   const longer = cut?.kind === "time" ? ["To search for longer, use --time."] : [];
   const open = claims.filter((each) => each.status === "undecided");
   if (errors.status === "proved" && open.every(({ kind }) => kind === "inductive invariant"))

@@ -16,6 +16,7 @@ import { Unencodable } from "../encode/system.js";
 import { checkForRemarks, needsCheck } from "../findings-stage.js";
 import { BRIEF } from "../finite/budget.js";
 import { joinSearches, restrictTo } from "../finite/small-search.js";
+import { findBetweenTicks, searchHalfTicks } from "../half-ticks.js";
 import { DEFAULT_PROOF_SECONDS } from "../options.js";
 import { Problem, type ProofInput, ProofRefused, type Size } from "../problem.js";
 import { explainFlaw } from "../progress/explain.js";
@@ -218,6 +219,9 @@ class TableMaker {
     } catch (error) {
       if (!(error instanceof OutOfTime)) throw error;
     }
+    const halves = await searchHalfTicks(this.#written, deadline);
+    const violation = findBetweenTicks(halves, { claims, errors: { status: "proved" } });
+    if (violation) return { ...table, status: "undecided", reason: violation.gap.reason, remarks: [violation.remark] };
     const remarks = assumeWholeTicks(model, provedIn({ claims }));
     return { ...table, ...boundedChannelsOf(model), remarks, smallSearch: search && restrictTo(claims, search) };
   }

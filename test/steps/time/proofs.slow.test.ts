@@ -4,6 +4,7 @@ import { hasRemark } from "../../../src/engine/remark.js";
 import { prove } from "../../../src/prove/prove.js";
 import { formatProof } from "../../../src/prove/report/text.js";
 import { formatScope } from "../../../src/prove/report/verdicts.js";
+import type { ProofProgress } from "../../../src/prove/result.js";
 import { proofTable } from "../../../src/prove/table/proof-table.js";
 import { plain } from "../../../src/report/style.js";
 import { AMPLE_SECONDS, testSolver } from "../../prove/support.js";
@@ -120,11 +121,55 @@ it("proves nothing from the room that a mailbox has in the model", async () => {
   expect((await inductionOf(text, "Room")).status).not.toBe("proved");
 });
 
-it("says that it covers no half ticks, in which this claim fails", async () => {
-  const text = "spec T  var t: time = now  invariant Whole: now <= t or now >= t + 1";
-  expect(hasRemark(await checked(text), "fails between ticks")).toBe(true);
-  const report = formatProof(await proofOf(text, []), { source: new Source("t.steps", text), style: plain });
-  expect(report).toMatch(/Proved in whole ticks.*Half ticks are not covered/s);
+describe("a claim that only half ticks break", () => {
+  const WHOLE = "spec T  var t: time = now  invariant Whole: now <= t or now >= t + 1  invariant Past: t <= now";
+  const REASON = "whole ticks show no violation, but half ticks do";
+
+  it("is undecided, as in a check, and gets its trace", async () => {
+    expect(hasRemark(await checked(WHOLE), "fails between ticks")).toBe(true);
+    const result = await proofOf(WHOLE, []);
+    const claims = [{ status: "undecided", reason: REASON }, { status: "proved" }];
+    expect(result).toMatchObject({ status: "undecided", claims });
+    const report = formatProof(result, { source: new Source("t.steps", WHOLE), style: plain });
+    expect(report).toMatch(/With ticks of half the length.*now = 1.*this is a bug of the design/s);
+  });
+
+  it("is proved in no report of progress", async () => {
+    const statuses: unknown[] = [];
+    const onProgress = ({ result }: ProofProgress) => void statuses.push(result.status, result.claims[0]?.status);
+    await prove({ text: textOf("test/steps/time/traps/between_ticks.steps") }, solver, { onProgress });
+    expect(new Set(statuses)).toEqual(new Set(["undecided"]));
+  });
+
+  it("is undecided for every duration, and in the table of the explorer", async () => {
+    const text = "spec T  const D = 2  var t: time = now  invariant Whole: now <= t + D or now >= t + D + 1";
+    expect((await proofOf(text, ["D"])).status).toBe("undecided");
+    const table = await proofTable({ text }, solver, { every: ["D"], seconds: AMPLE_SECONDS });
+    expect(table).toMatchObject({ status: "undecided", reason: REASON });
+  });
+
+  it("can be the absence of errors", async () => {
+    const text = "spec T  var t: time = now  action Look { assert now <= t or now >= t + 1 }  invariant Past: t <= now";
+    expect(await proofOf(text, [])).toMatchObject({ status: "undecided", errors: { reason: REASON } });
+  });
+
+  it("does not concern the proof of another claim", async () => {
+    expect(await proofOf(WHOLE, [], ["Past"])).toMatchObject({ status: "proved" });
+  });
+
+  it("is proved if the model counts ticks", async () => {
+    const text = `${WHOLE}  model m { holds Whole within ticks }`;
+    const report = formatProof(await proofOf(text, []), { source: new Source("t.steps", text), style: plain });
+    expect(report).toMatch(/Proved in whole ticks.*The proof does not cover half ticks/s);
+  });
+});
+
+it.each([
+  ["a violation", "invariant Early: now < t + 2"],
+  ["an error", "action Look { assert now < t + 2 }  invariant Past: t <= now"],
+])("does not blame half ticks for %s that whole ticks show", async (_, rest) => {
+  const result = await proofOf(`spec T  var t: time = now  ${rest}`, []);
+  expect([result.status, hasRemark(result, "fails between ticks")]).toEqual(["fails", false]);
 });
 
 it("gives a proof the steps of the oracle", () => {

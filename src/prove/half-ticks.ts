@@ -1,0 +1,59 @@
+import { checkInRealTime } from "../check/time/real-time.js";
+import { isDiscrete, MIN_STATES } from "../doubts/half-ticks/doubt.js";
+import { findViolation, type Violation } from "../doubts/half-ticks/violation.js";
+import { DEADLOCK } from "../doubts/shared/claims.js";
+import { type Remark, withRemarks } from "../engine/remark.js";
+import type { CheckResult } from "../engine/result.js";
+import { withHalfTicks } from "../steps/time/time.js";
+import { isProvable } from "./check/obligations.js";
+import type { Deadline } from "./deadline.js";
+import { withoutProofsOf } from "./misread.js";
+import type { Problem } from "./problem.js";
+import { checkUntil, withSafetyOnly } from "./refute/breadth.js";
+import { type ProofResult, provedIn } from "./result.js";
+
+/*
+ * A proof covers whole ticks. As in a check, a claim that half ticks break is false in real time, and stays undecided.
+ * The search has the constants of the model, so it is a test and no proof.
+ */
+
+/** A proof leaves out these errors, which whole ticks can have too. */
+const LIMITS_OF_ENGINES = ["overflow", "limit", "recursion"];
+
+export interface HalfTicks {
+  /** Its traces have a real `now`. */
+  readonly found: CheckResult;
+  readonly span: Remark["span"];
+}
+
+type Verdicts = Parameters<typeof provedIn>[0] & Pick<ProofResult, "errors">;
+
+/** Returns undefined if the spec has no time, or if half ticks do not apply to it. */
+export async function searchHalfTicks(problem: Problem, deadline: Deadline): Promise<HalfTicks | undefined> {
+  const model = problem.model.proof?.deadlines && problem.modelForCheck;
+  if (!model?.time || model.time.countsTicks || isDiscrete(model)) return undefined;
+  const halved = withHalfTicks(model.time.original);
+  if (halved === undefined) return undefined;
+  const searched = { ...withSafetyOnly(halved), constraints: halved.constraints };
+  const claims = halved.claims.filter((_, at) => isProvable(at, halved)).map(({ name }) => name);
+  const options = { claims: [...claims, DEADLOCK], continue: true, maxStates: MIN_STATES };
+  const result = await checkUntil(deadline, searched, options);
+  const faults = result.faults.filter(({ fault }) => !LIMITS_OF_ENGINES.includes(fault.kind));
+  return { found: checkInRealTime({ ...result, faults }, searched), span: model.tree.spec.name.span };
+}
+
+/** Returns what half ticks break of the proved verdicts. `deadlock` stands for the errors of steps. */
+export function findBetweenTicks(halves: HalfTicks | undefined, proof: Verdicts): Violation | undefined {
+  const proved = [...provedIn(proof), ...(proof.errors.status === "proved" ? [DEADLOCK] : [])];
+  return halves && findViolation(halves.found, proved, halves.span);
+}
+
+export function withoutBrokenProofs(result: ProofResult, halves: HalfTicks | undefined): ProofResult {
+  const violation = findBetweenTicks(halves, result);
+  if (violation === undefined) return result;
+  const { remark, gap } = violation;
+  // Each proof rests on the absence of errors.
+  const gaps = [remark.claims.includes(DEADLOCK) ? { ...gap, claims: undefined } : gap];
+  const withheld = withoutProofsOf(result, gaps, ({ reason }) => reason);
+  return withRemarks(withheld, [remark]);
+}
