@@ -22,3 +22,22 @@ it.each([
   await check(model, { seed: 0 });
   expect(set).toHaveBeenCalledTimes(looks);
 });
+
+it.each([
+  ["has room", 2 ** 25, false, true],
+  ["is nearly full", 15 * 2 ** 20, false, false],
+  ["is nearly full, and the search is lasting", 15 * 2 ** 20, true, true],
+])("a look does not take the last memory of a short search: the process %s", async (_, free, isLasting, hasLooked) => {
+  const set = vi.fn();
+  const { schedule } = Agenda.prototype;
+  vi.spyOn(Agenda.prototype, "isLasting", "get").mockReturnValue(isLasting);
+  vi.spyOn(Agenda.prototype, "schedule").mockImplementation(function (this: Agenda, rows) {
+    Object.defineProperty(this.facts, "seemsEndless", { get: () => false, set });
+    return schedule.call(this, rows.slice(0, 2));
+  });
+  const model = modelOf(`spec Picks  var a: int = 0  var b: int = 0
+    action Pick(k in 1..300) { a := k }
+    action Count { when b < 40  b += 1 }`);
+  const result = await check(model, { seed: 0, memory: 2 ** 26, resident: () => 2 ** 26 - free });
+  expect([result.status, set.mock.calls.length > 0]).toEqual(["holds", hasLooked]);
+});

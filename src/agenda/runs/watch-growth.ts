@@ -28,10 +28,13 @@ const UNITS_OF_LOOK = 1 << 23;
 /** A state that has grown by a multiple of this many elements counts as that many states. */
 const ELEMENTS_PER_STATE = 32;
 
+/** The runs need a second copy of the model, with its caches. The process keeps that memory. */
+const WALKERS_BYTES = 16 * 2 ** 20;
+
 export function watchGrowth(agenda: Agenda, runs: RandomRuns): Task | undefined {
   const { model, options } = agenda;
   if (!options.maySeekBugs) return undefined;
-  const { maxStates = Infinity, onInterim } = options;
+  const { maxStates = Infinity, onInterim, resident, memory = Infinity } = options;
   const language = languageOf(model);
   // A constraint or a limit is usually there to end the growth.
   const mayGrow = model.constraints.length === 0 && !isLimited(options) && language.unbounded(model).length;
@@ -43,7 +46,9 @@ export function watchGrowth(agenda: Agenda, runs: RandomRuns): Task | undefined 
     let isOpen = Boolean(mayGrow) && language.evaluating?.maySearchAgain(model) !== false;
     // Runs list the initial states again.
     const mayList = (): boolean => SHARES.lasting * turn.work >= agenda.listing;
-    const needsRun = (): boolean => isOpen && turn.work >= SHORT && mayList() && !facts.isEndless;
+    // Without that memory, a look could cut off a search that is about to end.
+    const mayLook = (): boolean => looks > 0 || agenda.isLasting || (resident?.() ?? 0) + WALKERS_BYTES <= memory;
+    const needsRun = (): boolean => isOpen && turn.work >= SHORT && mayList() && !facts.isEndless && mayLook();
     const isLookDue = (): boolean => turn.reach >= GROWTH.look * lookedAt || (looks === 0 && needsRun());
     const nextReport = (): number => Math.max(facts.longAt, GROWTH.report * reportedAt);
     // Close to the limit, a search that may be lowered could end before its pause.
