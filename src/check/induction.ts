@@ -225,7 +225,7 @@ function whyUndecided({ sampled, typeCorrect }: InductionResult, ended: Ended): 
   if (ended === "stopped") return "not every type-correct state was visited";
   if (sampled !== undefined) {
     const some = typeCorrect === undefined ? "there are infinitely many type-correct states: " : "";
-    return `${some}no step out of the samples with seed ${sampled.seed} breaks it`;
+    return `${some}no step from the random states of seed ${sampled.seed} breaks it`;
   }
   const count = typeCorrect ?? "infinitely many";
   return `only some of the ${count} type-correct states were visited: \`everystep induct\` visits all`;

@@ -187,7 +187,7 @@ function obstacleInProperty<S>(index: number, engine: Engine<S>, permutations: P
     if (error instanceof EvaluationFault) return mayFailText(claim);
     if (!(error instanceof TooManyCases)) throw error;
   }
-  return `because ${claim.name} follows too many values at once`;
+  return `because ${claim.name} is about too many symmetric values at once`;
 }
 
 function mayFailText({ name }: ClaimOutline): string {

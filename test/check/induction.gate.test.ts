@@ -131,7 +131,7 @@ action Up { when x != 4  x := x + 2 }`,
     const held = await inducted(up("x + 1"), "Positive", { induct: { samples: 500, seed: 3 } });
     expect(held.status).toBe("undecided");
     expect(held.reason).toMatch(
-      /^there are infinitely many type-correct states: no step out of the samples with seed 3 breaks it$/,
+      /^there are infinitely many type-correct states: no step from the random states of seed 3 breaks it$/,
     );
     expect(held.induction).toMatchObject({ typeCorrect: undefined, sampled: { count: 500, seed: 3 } });
     const broken = await inducted(up("if x == 3 then 0 - 1 else 3 - x"), "Positive", { maxStates: 1 });

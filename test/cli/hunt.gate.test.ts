@@ -90,7 +90,7 @@ describe("check --hunt", () => {
   it("ends by itself on a small spec, without a verdict, also in a saved run", () => {
     const { status, stdout } = hunt("small.steps --workers 2 --out small.run");
     const verdict = `Incomplete: the hunt found no violation, and has nothing left to try.
-That means nothing: a hunt skips states and loops.
+That is no verdict: a hunt skips states and loops.
 `;
     expect(
       stdout.replace(/took .*,/, "took TIME,").replace(/(?<=Up {2}|took |had |after )[\d,]+( steps?)?/g, "N"),
@@ -103,7 +103,7 @@ Claims
   ? undecided: no deadlock, Never
 
 ${verdict}The hunt took TIME, with --seed 0.
-It took N, and its longest run had N. An action last met new values after N.
+It took N, and its longest run had N. It last found something new after N.
 Next: Check the model without \`--hunt\`. Only that gives a verdict.
 `);
     expect(status).toBe(3);
@@ -122,7 +122,7 @@ Next: Check the model without \`--hunt\`. Only that gives a verdict.
 
   it("ends at its time limit", () => {
     const { status, stdout } = hunt("endless.steps --time 0.2s");
-    expect(stdout).toContain("the hunt found no violation, and was cut off after 0.2 s.\nThat means nothing");
+    expect(stdout).toContain("the hunt found no violation, and was cut off after 0.2 s.\nThat is no verdict");
     expect(status).toBe(3);
   });
 

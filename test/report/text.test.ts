@@ -182,7 +182,7 @@ Holds: every reachable state was visited.
       claims,
       counts: { states: 100_000, initial: 1, steps: 3_000_000, depth: 200, outside: 12 },
       constraints: [{ name: "Bound", outside: 12, example: mutexTrace }],
-      symmetry: { types: ["RM"], permutations: 6, unreduced: "because F follows too many values at once" },
+      symmetry: { types: ["RM"], permutations: 6, unreduced: "because F is about too many symmetric values at once" },
     });
     expect(verdict(formatCheck(bounded, { ...options, isSelectedByName: true }))).toBe(`Claims
   ✓ no deadlock    holds within Bound
@@ -193,7 +193,7 @@ Holds: every reachable state was visited.
 
 Holds within Bound: every reachable state inside was visited. Not checked: Other.
 100,000 states, 12 more outside, 3,000,000 steps, depth 200, in 421 ms.
-Symmetry reduction of RM is off, because F follows too many values at once: the counts include every state.
+Symmetry reduction of RM is off, because F is about too many symmetric values at once: the counts include every state.
 `);
   });
 

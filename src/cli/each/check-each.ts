@@ -111,7 +111,7 @@ function flatten({ values, outcome, seconds }: Row<CheckOutcome>) {
 
 function describeScope(command: CheckCommand): string {
   if (!command.hunt) return "That says nothing about other values.";
-  return `The hunt had --seed ${seedOf(command)}. No find means nothing: a hunt skips states and loops.`;
+  return `The hunt had --seed ${seedOf(command)}. A hunt without a find is no verdict: it skips states and loops.`;
 }
 
 /** Compiles and searches single combinations. */

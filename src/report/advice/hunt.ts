@@ -17,7 +17,7 @@ export function formatEmptyHuntLines(result: CheckResult, style: Style): string[
   const end = cut ? `was ${isRequested(cut) ? interrupted : formatCutReason(cut)}` : "has nothing left to try";
   return [
     `${style.caution(style.strong("Incomplete"))}: the hunt found no violation, and ${end}.`,
-    "That means nothing: a hunt skips states and loops.",
+    "That is no verdict: a hunt skips states and loops.",
     ...formatHuntLines(result),
   ];
 }
@@ -28,7 +28,7 @@ export function formatHuntLines({ seconds, seed, counts: { steps, depth }, hunt 
   if (hunt === undefined || steps === 0) return [time];
   const work = `It took ${pluralize(steps, "step")}, and its longest run had ${groupDigits(depth - 1)}.`;
   const { lastNewSituation: last } = hunt;
-  return [time, last === undefined ? work : `${work} An action last met new values after ${pluralize(last, "step")}.`];
+  return [time, last === undefined ? work : `${work} It last found something new after ${pluralize(last, "step")}.`];
 }
 
 /** Lists how often a hunt has taken each action. After a find that has ended it, that says little. */
