@@ -11,15 +11,15 @@ import { slotsWrittenIn } from "../../typed/program/program.js";
 import { Builder, blockOf } from "../memory/terms.js";
 import type { Model } from "../model.js";
 import { Refusal } from "./errors.js";
-import { livenessClaimsOf } from "./tick.js";
+import { isAboutSteps, livenessClaimsOf } from "./tick.js";
 
 /*
  * A *copy* stores an instant that may have stopped ageing. If its branch changes nothing else, the ages cannot tell
- * whether it stutters. So `taken` is refused for such a step. If fairness could force another branch instead, a search
- * that meets such a branch decides no liveness.
+ * whether it stutters. So `taken` is refused for such a step. If fairness could force another branch instead, or a
+ * property is about steps, a search that meets such a branch decides no liveness.
  */
 
-/** Returns the offsets of those copies of a model on which fairness depends. */
+/** Returns the offsets of those copies of a model on which fairness or a property depends. */
 export function findFairCopies(model: Model, copies: ReadonlySet<Statement>): ReadonlySet<number> {
   const conditions = model.fairness.map(({ writtenCondition }) => writtenCondition);
   const tests = [...model.claims.map(({ predicate }) => predicate), ...conditions]
@@ -38,7 +38,7 @@ export function findFairCopies(model: Model, copies: ReadonlySet<Statement>): Re
       const own = statementsIn(withoutCrash(body)).filter((each) => copies.has(each));
       if (own[0] && tests.some(({ step }) => step.kind === stepper.kind && step.index === index))
         throw new Refusal("takenCopy", own[0]);
-      if (actor.fairness === "strong" || fairChoicesOf(model).has(body))
+      if (actor.fairness === "strong" || fairChoicesOf(model).has(body) || isAboutSteps("property", model))
         for (const { span } of own) found.add(span.start);
     }
   }
@@ -102,7 +102,7 @@ export function withCopiesMarked(model: Model, copies: ReadonlySet<number>): Mod
 function gapOf(copy: string, model: Model): Gap {
   return {
     code: "old instant copied",
-    reason: `a fair branch may change nothing but an old instant, in \`${copy}\`, so it may or may not stutter`,
+    reason: `a branch may change nothing but an old instant, in \`${copy}\`, so it may or may not stutter`,
     repair: "Store `max(t, now - Limit)` in place of the instant t. Choose a Limit beyond all timeouts.",
     claims: livenessClaimsOf(model).map((at) => present(model.claims[at]).name),
   };

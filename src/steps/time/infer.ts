@@ -41,6 +41,7 @@ import {
   widened,
   zip,
 } from "./shapes.js";
+import { isAboutSteps } from "./tick.js";
 
 /* Runs all steps and claims on shapes. That finds what the floors must allow, and the uses that none would. */
 
@@ -95,15 +96,15 @@ export class Inference {
 
   #steps(): void {
     const { model } = this;
-    let hasTaken = false;
-    eachSearchedPart(model, { statement() {}, expr: ({ kind }) => (hasTaken ||= kind === "taken") });
+    let isAllWatched = isAboutSteps("property", model);
+    eachSearchedPart(model, { statement() {}, expr: ({ kind }) => (isAllWatched ||= kind === "taken") });
     const hasLiveness = model.claims.some(({ kind }) => kind === "property" || kind === "refines");
     for (const stepper of model.steppers) {
       if (stepper.kind === "lose") continue;
       const index = stepper.kind === "action" ? stepper.action : stepper.process;
       const step = present(stepper.kind === "action" ? model.actions[index] : model.processes[index]);
       const isFair = step.fairness !== "none" || fairGroupsOf(stepper.kind, index, model).length > 0;
-      this.#isWatched = hasTaken || (hasLiveness && isFair);
+      this.#isWatched = isAllWatched || (hasLiveness && isFair);
       if ("labels" in step) for (const { body } of step.labels) this.#block(body);
       else {
         const parameters = this.#binders(step.parameters);

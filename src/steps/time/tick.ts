@@ -3,7 +3,7 @@ import { isTemporary } from "../../typed/ir/analysis/scopes.js";
 import type { Access, Action, Block, Deadline, Expr, ExprNode, Statement } from "../../typed/ir/ir.js";
 import { replaceExprs } from "../../typed/ir/replace.js";
 import { BOOL } from "../../typed/ir/terms.js";
-import { replaceStatements } from "../../typed/ir/visit.js";
+import { hasPart, replaceStatements } from "../../typed/ir/visit.js";
 import { slotsWrittenIn } from "../../typed/program/program.js";
 import { alwaysInvariants } from "../always-invariants.js";
 import { Builder, blockOf, type Callable } from "../memory/terms.js";
@@ -183,13 +183,31 @@ function passing(counters: readonly Counter[], { spans, isReal }: Clock, t: Buil
   });
 }
 
-/** A step invariant can fail in a tick that changes nothing. So with one, each behaviour may have one such tick. */
+/** True if a claim of this kind depends on whether a step changes the state. */
+export function isAboutSteps(kind: "property" | "step invariant", { claims, definitions }: Model): boolean {
+  const isOfStep = (part: Expr): boolean => part.kind === "taken" || (part.kind === "prime" && kind === "property");
+  return claims.some((each) => each.kind === kind && each.predicate && hasPart(each.predicate, definitions, isOfStep));
+}
+
+/**
+ * A claim about steps can fail in a tick that changes nothing. A step invariant needs one such tick in each behaviour,
+ * and a property any number. Any of them can be the last, which shows a deadlock.
+ */
 function unlessIdle(isIdle: Expr, t: Builder): Block {
   const unless = (condition: Expr) => t.statement("when", { condition: t.not(condition), isSilent: true });
-  if (!t.model.claims.some(({ kind }) => kind === "step invariant")) return [unless(isIdle)];
-  const idled = t.variable("idled", BOOL, t.truth(false));
-  t.variables[idled.slot] = { ...present(t.variables[idled.slot]), scope: { kind: "hidden", labels: [] } };
-  return [unless(t.join("and", isIdle, idled.get())), idled.put(t.join("or", t.renamed(isIdle), idled.get()))];
+  const isEndless = isAboutSteps("property", t.model);
+  if (!isEndless && !t.model.claims.some(({ kind }) => kind === "step invariant")) return [unless(isIdle)];
+  const flag = (name: string) => {
+    const added = t.variable(name, BOOL, t.truth(false));
+    t.variables[added.slot] = { ...present(t.variables[added.slot]), scope: { kind: "hidden", labels: [] } };
+    return added;
+  };
+  const idled = flag("idled");
+  const last = idled.put(t.truth(true));
+  const idle = [unless(idled.get()), isEndless ? t.statement("either", { branches: [[last], []] }) : last];
+  // No other step changes this, as none changes `now`. So a tick never stutters, and never counts as another step.
+  const isOdd = isEndless || isAboutSteps("step invariant", t.model) ? [flag("odd")] : [];
+  return [t.branch(isIdle, idle), ...isOdd.map((each) => each.put(t.not(each.get())))];
 }
 
 /** Sends all messages again, because ageing can change their order. */

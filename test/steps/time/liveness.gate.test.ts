@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { InternalOptions } from "../../../src/check/options.js";
 import { formatReport } from "../../../src/library-reports.js";
-import { checked, errorsOf } from "./support.js";
+import { checked, errorsOf, failing } from "./support.js";
 
 /** Returns the status of the claim `P`. */
 async function verdictOf(text: string, options?: InternalOptions): Promise<string | undefined> {
@@ -112,5 +112,43 @@ describe("a fair branch that only copies old instants", () => {
       errorsOf(`spec T\n${HEAD}channel c of time\naction A { ${body} }\nstep invariant S: not taken A`);
     expect(errorsWith("a := b")).toEqual(["E0541 a := b"]);
     expect([errorsWith("a := max(b, now - 3)"), errorsWith("receive t from c  a := t")]).toEqual([[], []]);
+  });
+});
+
+describe.each(["reference", "generated"] as const)("a claim about steps, in the %s engine,", (engine) => {
+  const LEASE = "var ends: time = now + 3  action Revoke { when now < ends  ends := now }  done when true\n";
+  const FLIP = "var n: 0..1 = 0  var old: time = now - 5  fair action Flip { when now >= old + 2  n := 1 - n }\n";
+  const DUE = `var a: time = now - 1  var b: time = now - 2  var start: time = now  var n: 0..1 = 0
+    action Go within 1 { when n == 0  n := 1 }
+    property P: always (n == 0 and now >= start + 1 => n' == 1)\n`;
+
+  it.each([
+    ["step invariant P: now < ends and (now >= ends)' => taken Revoke", "fails"],
+    ["property P: eventually taken Revoke", "fails"],
+    ["fairness weak: Revoke  property P: always (taken Revoke => (now >= ends)')", "holds"],
+  ])("tells a tick from a step that stores the same ages: %s", async (claim, status) => {
+    expect(await verdictOf(LEASE + claim, { engine })).toBe(status);
+  });
+
+  it.each([
+    ["always (n == 1 => n' == 0)", "fails"],
+    ["eventually always n' != n", "fails"],
+    ["eventually always taken Flip", "fails"],
+    ["always eventually taken Flip", "holds"],
+  ])("sees the ticks in which nothing ages: %s", async (claim, status) => {
+    expect(await verdictOf(`${FLIP}property P: ${claim}`, { engine })).toBe(status);
+  });
+
+  it("hides no deadlock behind those ticks", async () => {
+    const text = "spec T  var t: time = now  var n: 0..1 = 0  action A { when n == 0  n := 1 }";
+    expect(failing(await checked(`${text}  property P: always n' >= n`, { engine }))).toEqual(["deadlock"]);
+  });
+
+  it.each([
+    ["a := now", "fails"],
+    ["a := b", "undecided"],
+    ["skip", "holds"],
+  ])("sees a step without fairness that changes only an instant: %s", async (body, status) => {
+    expect(await verdictOf(`${DUE}action A { ${body} }`, { engine })).toBe(status);
   });
 });
