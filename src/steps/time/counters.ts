@@ -99,7 +99,7 @@ export class Counter {
     const pattern = names.length > 1 ? ({ kind: "tuple", items: names } as const) : names[0];
     const body = guards.any(waits.map(({ step, guard }) => actor.at(step, guard)));
     this.#isReady = t.define(key ? [key.type] : [], (value) =>
-      pattern ? t.renamed(t.node("let", BOOL, { pattern, value, body })) : body,
+      pattern ? t.renamed(t.node("let", BOOL, { pattern, value, body })) : actor.some(body),
     );
     const high = Math.max(...this.deadlines.map(({ ticks }) => ticks));
     const bounds = this.deadlines.map(({ ticks, ticksBound }) => ticksBound ?? ticks);

@@ -207,6 +207,14 @@ describe("a verdict with time", () => {
     expect((await checked(text)).status).toBe("holds");
   });
 
+  it.each([
+    ["1..0", ["I"]],
+    ["1..2", []],
+  ])("bounds an action whose parameter has no name only if it has an instance: %s", async (set, failures) => {
+    const text = `${HEAD}action A(_ in ${set}) within 1 { n := 1 }\ninvariant I: now <= a + 3 or n == 1`;
+    expect(failing(await checked(text))).toEqual(failures);
+  });
+
   it("fails the test of a model with bounds if only half ticks break a claim", async () => {
     const text = `spec T  var t: time = now  var bad: bool = false  channel c of bool
       action Send within 1 { send true to c }
