@@ -2,10 +2,17 @@ import { present } from "../../base/present.js";
 import type { Gap } from "../../engine/remarks/gap.js";
 import { isTemporary } from "../../typed/ir/analysis/scopes.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
-import type { Block, Expr, Statement } from "../../typed/ir/ir.js";
-import { withBodies } from "../../typed/ir/steps.js";
+import type { Action, Block, Expr, Label, Statement, StatementNode, StepReference } from "../../typed/ir/ir.js";
+import { allSteps, withBodies } from "../../typed/ir/steps.js";
 import { BOOL } from "../../typed/ir/terms.js";
-import { allParts, hasStatement, replaceStatements, statementsIn, targetsIn } from "../../typed/ir/visit.js";
+import {
+  allParts,
+  hasStatement,
+  namesOfBinders,
+  replaceStatements,
+  statementsIn,
+  targetsIn,
+} from "../../typed/ir/visit.js";
 import { fairChoicesOf } from "../../typed/program/fair-choices.js";
 import { slotsWrittenIn } from "../../typed/program/program.js";
 import { Builder, blockOf } from "../memory/terms.js";
@@ -15,8 +22,9 @@ import { isAboutSteps, livenessClaimsOf } from "./tick.js";
 
 /*
  * A *copy* stores an instant that may have stopped ageing. If its branch changes nothing else, the ages cannot tell
- * whether it stutters. So `taken` is refused for such a step. If fairness could force another branch instead, or a
- * property is about steps, a search that meets such a branch decides no liveness.
+ * whether it stutters. If another step can make its other changes, they cannot tell the two apart. So `taken` is
+ * refused for both. If fairness could force another branch, or a property is about steps, a search that meets a branch
+ * which only copies decides no liveness.
  */
 
 /** Returns the offsets of those copies of a model on which fairness or a property depends. */
@@ -30,29 +38,58 @@ export function findFairCopies(model: Model, copies: ReadonlySet<Statement>): Re
     if (stepper.kind === "lose") continue;
     const index = stepper.kind === "action" ? stepper.action : stepper.process;
     const actor = present(stepper.kind === "action" ? model.actions[index] : model.processes[index]);
-    const steps =
-      "labels" in actor
-        ? actor.labels.filter(({ body }, label) => targetsIn(withoutCrash(body)).includes(label))
-        : [actor].filter(({ body }) => !changesMailbox(body, model));
-    for (const { body } of steps) {
+    const others = tests.filter(({ step }) => step.kind !== stepper.kind || step.index !== index);
+    const seen = others.flatMap(({ step }) => slotsWrittenIn(bodiesOf(step, model), model));
+    for (const [label, step] of ("labels" in actor ? actor.labels : [actor]).entries()) {
+      const { body } = step;
       const own = statementsIn(withoutCrash(body)).filter((each) => copies.has(each));
-      if (own[0] && tests.some(({ step }) => step.kind === stepper.kind && step.index === index))
-        throw new Refusal("takenCopy", own[0]);
-      if (actor.fairness === "strong" || fairChoicesOf(model).has(body) || isAboutSteps("property", model))
-        for (const { span } of own) found.add(span.start);
+      const sure = "labels" in actor ? [] : slotsWrittenIn(sureTransfersIn(body, model), model);
+      const mayStutter = "labels" in actor ? targetsIn(withoutCrash(body)).includes(label) : sure.length === 0;
+      const mayLookTested = mayStutter
+        ? slotsWrittenIn(body, model).some((slot) => seen.includes(slot))
+        : sure.length > 0 && sure.every((slot) => seen.includes(slot));
+      const isUnclear = others.length < tests.length && (mayStutter || mayLookLikeOther(step, model));
+      if (own[0] && (mayLookTested || isUnclear)) throw new Refusal("takenCopy", own[0]);
+      const matters = actor.fairness === "strong" || fairChoicesOf(model).has(body) || isAboutSteps("property", model);
+      if (mayStutter && matters) for (const { span } of own) found.add(span.start);
     }
   }
   return found;
 }
 
-/** True if each branch of an action makes some mailbox longer or shorter. */
-function changesMailbox(body: Block, { channels }: Model): boolean {
-  return body.some(
-    (one) =>
-      "channel" in one &&
-      !(one.kind === "receive" && channels[one.channel]?.duplicating) &&
-      !hasStatement(body, (other) => "channel" in other && other.channel === one.channel && other.kind !== one.kind),
-  );
+function bodiesOf({ kind, index }: StepReference, { actions, processes }: Model): Block {
+  return (kind === "action" ? [present(actions[index])] : present(processes[index]).labels).flatMap(({ body }) => body);
+}
+
+/** Returns the statements by which each branch of an action makes some mailbox longer or shorter. */
+function sureTransfersIn(body: Block, { channels }: Model): readonly StatementNode<"send" | "receive">[] {
+  return body
+    .filter((one) => "channel" in one)
+    .filter(
+      (one) =>
+        !(one.kind === "receive" && channels[one.channel]?.duplicating) &&
+        !hasStatement(body, (other) => "channel" in other && other.channel === one.channel && other.kind !== one.kind),
+    );
+}
+
+/** True if a crash, a loss, or another step or instance may lead to the same label or the same lengths of mailboxes. */
+function mayLookLikeOther(step: Action | Label, model: Model): boolean {
+  const [first] = step.body;
+  if (!("parameters" in step)) {
+    const ofCrash = first?.kind === "either" && first.hasCrash ? first.branches.slice(1).flatMap(targetsIn) : [];
+    return targetsIn(withoutCrash(step.body)).some((target) => ofCrash.includes(target));
+  }
+  const others = allSteps(model).flatMap((each) => (each === step ? [] : statementsIn(each.body)));
+  return sureTransfersIn(step.body, model).every(({ kind, channel, key }) => {
+    const parts = key ? allParts(key, model.definitions) : [];
+    const isPlain = parts.every((part) => ["binding", "tuple", "check"].includes(part.kind));
+    const names = parts.flatMap((part) => (isPlain && part.kind === "binding" ? part.binding.number : []));
+    return (
+      (kind === "receive" && model.channels[channel]?.lossy) ||
+      others.some((other) => other.kind === kind && other.channel === channel) ||
+      namesOfBinders(step.parameters).some(({ number }) => !names.includes(number))
+    );
+  });
 }
 
 /** Gives each step with such a copy an arm, which a branch takes if it has copied, and leaves the state as it is. */

@@ -31,7 +31,7 @@ const REFUSALS = {
   ],
   takenCopy: [
     "E0541",
-    "`taken` needs to know whether this step changes anything, but it may store one old instant in place of another",
+    "`taken` needs to know what this step changes, but it may store one old instant in place of another",
     "store `max(t, now - Limit)` in place of the instant t, or test the effect of the step with a prime",
   ],
   inSet: [

@@ -184,7 +184,7 @@ function passing(counters: readonly Counter[], { spans, isReal }: Clock, t: Buil
 }
 
 /** True if a claim of this kind depends on whether a step changes the state. */
-export function isAboutSteps(kind: "property" | "step invariant", { claims, definitions }: Model): boolean {
+export function isAboutSteps(kind: "property" | "step invariant", { claims, definitions }: Builder["model"]): boolean {
   const isOfStep = (part: Expr): boolean => part.kind === "taken" || (part.kind === "prime" && kind === "property");
   return claims.some((each) => each.kind === kind && each.predicate && hasPart(each.predicate, definitions, isOfStep));
 }

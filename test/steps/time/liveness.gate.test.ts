@@ -113,6 +113,28 @@ describe("a fair branch that only copies old instants", () => {
     expect(errorsWith("a := b")).toEqual(["E0541 a := b"]);
     expect([errorsWith("a := max(b, now - 3)"), errorsWith("receive t from c  a := t")]).toEqual([[], []]);
   });
+
+  it.each([
+    ["a loss", "channel c of time, lossy  action A { receive t from c  @ }", "A"],
+    ["another receiver", "channel c of time  action A { receive t from c  @ }  action B { receive _ from c }", "A"],
+    ["another instance", "channel c of time  action A(i in 1..2) { receive t from c  @ }", "A(1)"],
+    ["a shared key", "channel c: 0..0 of time  action A(i in 1..2) { receive t from c[i div 3]  @ }", "A(1)"],
+    ["a step that also copies", "action A { n := 1 }  action B { let t = b  n := 1  @ }", "A"],
+    ["a receiver that does", "channel c of time  action A { receive _ from c }  action B { receive t from c  @ }", "A"],
+    ["a crash", "process A { l: let t = b  @  on crash { goto done } }", "A"],
+  ])("is refused if `taken` could be true of %s", (_, steps, name) => {
+    const errorsWith = (store: string) =>
+      errorsOf(`spec T\n${HEAD}${steps.replace("@", store)}\nproperty Q: eventually taken ${name}`);
+    expect([errorsWith("a := t"), errorsWith("a := max(t, now - 3)")]).toEqual([["E0541 a := t"], []]);
+  });
+
+  it.each([
+    "channel c: 1..2 of time  action A(i in 1..2) { receive t from c[i]  a := t }",
+    "action A(i in 1..2) { n := 1 }  action B { Trade }  process C { l: n := 1  a := b }",
+    "process A(i in 1..2) { l: a := b  m: skip  on crash { goto l } }",
+  ])("may have `taken` if no other step looks like it: %s", (steps) => {
+    expect(errorsOf(`spec T\n${HEAD}${steps}\nproperty Q: eventually taken A(1)`)).toEqual([]);
+  });
 });
 
 describe.each(["reference", "generated"] as const)("a claim about steps, in the %s engine,", (engine) => {
