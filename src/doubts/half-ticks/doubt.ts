@@ -34,10 +34,11 @@ export function isDiscrete({ chosen, constraints }: Model): boolean {
 
 function askForHalfTicks(first: CheckResult, model: Model): readonly Question[] {
   const { time, tree } = model;
-  // More behaviours cannot break a `reachable`.
-  const claims = listAskedClaims(first).filter(
-    (name) => !model.claims.some((each) => each.name === name && each.kind === "reachable"),
-  );
+  // More behaviours cannot break a `reachable`, but they can reach one that fails.
+  const passed = listAskedClaims(first);
+  const claims = first.claims
+    .filter(({ kind, name, status }) => (kind === "reachable" ? status === "fails" : passed.includes(name)))
+    .map(({ name }) => name);
   if (time === undefined || claims.length === 0 || isDiscrete(model)) return [];
   const span = time.countsTicks ?? tree.spec.name.span;
   const leaveOpen = (reason: string, open = claims): Amendment => {
@@ -53,7 +54,7 @@ function askForHalfTicks(first: CheckResult, model: Model): readonly Question[] 
     const violation = findViolation(found, claims, span);
     if (violation) return (result) => withViolation(result, violation);
     const asked = found.claims.filter(({ name }) => claims.includes(name));
-    const open = asked.filter((claim) => !hasPassed(claim, found)).map(({ name }) => name);
+    const open = asked.filter((claim) => claim.status !== "fails" && !hasPassed(claim, found)).map(({ name }) => name);
     const count = found.counts.states.toLocaleString("en-US");
     return open.length === 0 ? (result) => result : leaveOpen(`their search was cut off at ${count} states`, open);
   };
@@ -73,5 +74,6 @@ function withViolation(result: CheckResult, { remark, gap }: Violation): CheckRe
       remark.claims.includes(claim.name) ? { ...claim, status: "undecided", within: [], reason: gap.reason } : claim,
   );
   const gaps = [...(result.gaps ?? []), gap];
-  return withRemarks({ ...result, status: result.status === "fails" ? "fails" : "incomplete", claims, gaps }, [remark]);
+  const hasFailure = result.faults.length > 0 || claims.some(({ status }) => status === "fails");
+  return withRemarks({ ...result, status: hasFailure ? "fails" : "incomplete", claims, gaps }, [remark]);
 }

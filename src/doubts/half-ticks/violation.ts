@@ -1,6 +1,6 @@
 import { type Remark, remarkOn } from "../../engine/remark.js";
 import type { Gap } from "../../engine/remarks/gap.js";
-import type { CheckResult } from "../../engine/result.js";
+import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { faultsOf } from "../shared/claims.js";
 
 export const ADVICE_ON_TICKS =
@@ -13,20 +13,24 @@ export interface Violation {
   readonly gap: Gap;
 }
 
-/** Returns what a search with half ticks has found against these claims, which whole ticks do not break. */
+/** Returns what a search with half ticks has found against the verdicts of these claims in whole ticks. */
 export function findViolation(
   found: CheckResult,
   names: readonly string[],
   span: Remark["span"],
 ): Violation | undefined {
   const asked = found.claims.filter(({ name }) => names.includes(name));
-  const broken = asked.filter((claim) => claim.status === "fails" || faultsOf(claim, found).length > 0);
+  const broken = asked.filter((claim) => hasWitness(claim) || faultsOf(claim, found).length > 0);
   if (broken.length === 0) return undefined;
   const claims = broken.map(({ name }) => name);
-  const reason = "whole ticks show no violation, but half ticks do";
-  const failed = broken.filter(({ status }) => status === "fails");
+  const sought = broken.every(({ kind }) => kind === "reachable") ? "such state" : "violation";
+  const reason = `whole ticks show no ${sought}, but half ticks do`;
   const faults = broken.flatMap((claim) => faultsOf(claim, found));
-  const evidence = { claims: failed, faults, premise: "with ticks of half the length" };
+  const evidence = { claims: broken.filter(hasWitness), faults, premise: "with ticks of half the length" };
   const remark = remarkOn("fails between ticks", { claims, span, message: reason, evidence });
   return { remark, gap: { code: remark.code, reason, repair: ADVICE_ON_TICKS, claims } };
+}
+
+function hasWitness({ kind, status, trace }: ClaimResult): boolean {
+  return kind === "reachable" ? trace !== undefined : status === "fails";
 }

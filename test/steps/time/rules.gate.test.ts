@@ -167,6 +167,17 @@ describe("a verdict with time", () => {
     expect([result.status, hasRemark(result, "fails between ticks")]).toEqual(["incomplete", true]);
   });
 
+  it.each([
+    ["only half ticks reach", "now > a and now < a + 1", "incomplete", "undecided"],
+    ["no ticks reach", "now < a", "fails", "fails"],
+    ["whole ticks reach", "now > a", "holds", "holds"],
+  ])("has the right verdict on a state that %s", async (_, guard, status, verdict) => {
+    const result = await checked(`spec T  var a: time = now  var isSeen: bool = false  done when true
+      action Look { when ${guard}  isSeen := true }  reachable Seen: isSeen`);
+    expect([result.status, result.claims[1]?.status]).toEqual([status, verdict]);
+    expect(hasRemark(result, "half ticks undecided")).toBe(false);
+  });
+
   it("is undecided if only half ticks break a claim that renumbering decides", async () => {
     const text = `spec T  var n: 0.. = 0  var seen: 0.. = 0  var t: time = now  var bad: bool = false
       action Raise { when seen == n  n += 1  t := now }
