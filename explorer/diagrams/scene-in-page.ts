@@ -12,9 +12,14 @@ export function inPage(scene: Scene, { walk, failure }: DiagramRequest, view: Vi
     isLoss: false,
   }));
   const colours = view && coloursOfColumns({ columns, events }, walk, view);
+  // Code needs the room of the refused steps, and each of these has its own frame.
+  const ending =
+    scene.memory && scene.frames.some(({ refused }) => refused) && !scene.ending.verdict && !walk.back
+      ? { ...scene.ending, steps: "", briefs: [] }
+      : scene.ending;
   return {
     ...scene,
     cards: scene.cards.map((card) => ({ ...card, colour: colours?.[columns.indexOf(card.name)] ?? card.colour })),
-    ending: failure === undefined ? scene.ending : { ...scene.ending, claim: "" },
+    ending: failure === undefined ? ending : { ...ending, claim: "" },
   };
 }

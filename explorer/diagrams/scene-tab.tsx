@@ -102,7 +102,7 @@ function ScenePanel({ session, shown }: { readonly session: Session; readonly sh
             Go to its start
           </button>
         )}
-        {walk.back && position === walk.steps.length && (
+        {walk.back && position === walk.steps.length && (isTable || scene.ending.steps === "") && (
           <p class="bad">
             The next step {walk.back.rising ? "leads to a state like" : "returns to"} state {walk.back.to}, and so on
             for ever.

@@ -4,6 +4,7 @@ import { compile } from "../../../src/index.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
 import { formatSceneSvg, type Scene, stageOf } from "../../../src/pictures/scene/scene.js";
 import { PALETTE } from "../../../src/pictures/svg-file.js";
+import { compileSpec } from "../../support/models.js";
 import { sceneOfFailure, sceneOfSteps } from "./scenes.js";
 
 const redOf = ({ cards }: Scene) => cards.flatMap(({ name, isFault }) => (isFault ? name : []));
@@ -80,6 +81,27 @@ invariant Few: x < 3`);
   expect(panel.x - panel.width / 2).toBeGreaterThan(480);
   expect(panel.y - panel.height / 2).toBe(present(cards[2]).y - present(cards[2]).height / 2);
   expect(formatSceneSvg(scene)).toContain(">those that came<");
+});
+
+it("if the memory needs the middle, the card that is alone in its column has the whole height", async () => {
+  const scene = await sceneOfSteps(`
+var x: 1..8 -> bool = [_: false]
+process P(i in 1..3) { ${[1, 2, 3, 4, 5, 6, 7, 8].map((key) => `set${key}: x[${key}] := true`).join("\n")} }
+invariant Few: not x[8]`);
+  const { cards, views } = present(stageOf(scene, { width: 960, height: 400 }).layout);
+  expect(cards.map(({ x }) => x < 480)).toEqual([true, false, true]);
+  expect(views.at(-1)?.map(({ first, end }) => end - first === 8)).toEqual([false, true, false]);
+});
+
+it("the memory of a starved process keeps its comments on a projector", async () => {
+  const scene = present(await sceneOfFailure(compileSpec("examples/dijkstra.steps", "starves")));
+  const { comments } = present(stageOf(scene, { width: 960, height: 408 }).layout);
+  expect(comments.flatMap(({ lines }) => lines)).toContain("has the turn");
+});
+
+it("all members that keep a replaced announcement are red", async () => {
+  const scene = present(await sceneOfFailure(compileSpec("examples/announcements.steps", "lost_update")));
+  expect(redOf(scene).sort()).toEqual(["Anna", "John", "Zoe"]);
 });
 
 it("`show false_x` makes cells of x red, and has no row", async () => {

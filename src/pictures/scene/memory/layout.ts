@@ -85,7 +85,7 @@ export function placeValue(name: string, value: string, font: Font, { width }: S
   return { text, isBelow: widthOf(`${name}  ${value}`, font) > width - 2 * PAD };
 }
 
-function arrange(memory: Memory, { area, width }: Stage, size: number): MemoryLayout {
+function arrange(memory: Memory, { area, width, scene }: Stage, size: number): MemoryLayout {
   const { codes, cells: names, frames } = memory;
   const [font, small] = [{ ...fontOf(size), lineHeight: Math.round(1.25 * size) }, fontOf(Math.max(14, size - 2))];
   const [count, head, isUpright] = [frames[0]?.processes.length ?? 0, font.lineHeight + 6, width < MIN_WIDTH];
@@ -105,7 +105,9 @@ function arrange(memory: Memory, { area, width }: Stage, size: number): MemoryLa
   const isQuartered = !isUpright && count === 3 && sum(cells) + rim + BELOW <= (area.height - ROW_GAP) / 2;
   const between = isQuartered ? GAP : panelWidth + 2 * GAP;
   const cardWidth = isUpright ? area.width : Math.floor((area.width - between) / 2);
-  const most = (isUpright ? 0.4 : isQuartered ? 0.5 : 1) * area.height - rim - BELOW;
+  // Before the last frame, the button can stand in the place of the verdict.
+  const below = scene.ending.verdict && !isUpright ? 0 : BELOW;
+  const most = (isUpright ? 0.4 : isQuartered ? 0.5 : 1) * area.height - rim - below;
   const wrapped = memory.comments.map((text) => wrap([text], COMMENT, panelWidth - 2 * PAD));
   const hasComments = !isUpright && sum(cells) + heightOf(wrapped) <= most;
   const comments = hasComments ? wrapped : [];
@@ -123,6 +125,8 @@ function arrange(memory: Memory, { area, width }: Stage, size: number): MemoryLa
   const needed =
     head + Math.max(0, ...lines.map(heightOf)) + Math.max(3 * font.lineHeight, ...notes.flat().map(footOf));
   const height = Math.min(needed + 4, Math.floor((free + ROW_GAP) / rows - ROW_GAP));
+  // An odd number of cards leaves the right column more room.
+  const tall = Math.min(needed + 4, Math.floor((free + ROW_GAP) / Math.max(1, Math.floor(count / 2)) - ROW_GAP));
 
   const top = area.y - area.height / 2;
   const above = isUpright ? Math.ceil(count / 2) : Number(isQuartered);
@@ -133,18 +137,19 @@ function arrange(memory: Memory, { area, width }: Stage, size: number): MemoryLa
     height: room + rim,
   };
   const cards = Array.from({ length: count }, (_, at): Box => {
-    const y = top + (isUpright ? at : Math.floor(at / 2)) * (height + ROW_GAP) + height / 2;
+    const own = at % 2 === 0 || isUpright || isQuartered ? height : tall;
+    const y = top + (isUpright ? at : Math.floor(at / 2)) * (own + ROW_GAP) + own / 2;
     if (isUpright)
       return { x: area.x, y: y + (at < above ? 0 : panel.height + BELOW + ROW_GAP), width: cardWidth, height };
-    return { x: at % 2 === 0 ? SIDE + cardWidth / 2 : width - SIDE - cardWidth / 2, y, width: cardWidth, height };
+    return { x: at % 2 === 0 ? SIDE + cardWidth / 2 : width - SIDE - cardWidth / 2, y, width: cardWidth, height: own };
   });
   const views: CardView[][] = [];
   for (const [frame, { processes }] of frames.entries()) {
     const own = processes.map(({ code, line }, at): CardView => {
       const shown = notes[frame]?.[at] ?? [];
       const first = frames[frame - 1]?.processes[at]?.code === code ? views.at(-1)?.[at]?.first : 0;
-      const range =
-        code < 0 ? { first: -1, end: 0 } : scroll(lines[code] ?? [], line, first ?? 0, height - head - footOf(shown));
+      const forCode = (cards[at]?.height ?? 0) - head - footOf(shown);
+      const range = code < 0 ? { first: -1, end: 0 } : scroll(lines[code] ?? [], line, first ?? 0, forCode);
       return { ...range, notes: shown };
     });
     views.push(own);
