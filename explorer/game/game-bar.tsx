@@ -2,6 +2,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { isAtGame, isLow } from "../page/layout.js";
 import { PassTime } from "../page/next-steps/pass-time.jsx";
 import type { Session, Shown } from "../page/session/session.js";
+import { Prose } from "../page/widgets/prose.jsx";
 import { useReply } from "../page/widgets/use-reply.js";
 import type { Walk } from "../types.js";
 import type { Standing } from "../worker/game/standing.js";
@@ -50,7 +51,10 @@ export function GameBar({ session, shown, walk, turn }: GameProps) {
       <h2 class="hidden">Game</h2>
       {goals && !isWon && <Goals goals={goals} />}
       <p role="status">
-        <strong>{news}</strong> {turn && !isWon && hintOf(walk, turn, shown.view.ending)}
+        <strong>
+          <Prose text={news} />
+        </strong>{" "}
+        {turn && !isWon && hintOf(walk, turn, shown.view.ending)}
         {isFresh && mayStop && " You may loop back to an earlier state, or stop."}
       </p>
       {isWon && <RightModel session={session} spec={shown.spec} />}

@@ -119,6 +119,7 @@ describe.skipIf(chromium === undefined)("a game in the scene", () => {
     await button(page, "Steps of 1").click();
     await button(page, /^Deliver/).click();
     await expectText(page, ".game-bar.won > p").toContain("You broke the assertion in line 10 with move 2");
+    await expectText(page, ".game-bar.won > p code").toBe("m == n");
     await button(page, "Take back").click();
     await expectText(page, ".game-bar > p").toContain("Click a message");
     await expectWords(page).toMatch(/^State 1/);
