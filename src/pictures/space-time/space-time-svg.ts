@@ -59,6 +59,9 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
   const ofEvents = found.events.map(({ state }) => present(accounts[state]));
   const told = found.events.map((event) => factsOf(event, present(accounts[event.state]), changes?.[event.state]));
   const nearest = waiting?.find(({ isNearest }) => isNearest);
+  // A mailbox that is "raised by 1" would seem to get longer.
+  const nameRising = (name: string): string =>
+    trace.variables.some((each) => each.name === name && each.role === "channel") ? `numbers in ${name}` : name;
   const story: Story = {
     causality: {
       ...found,
@@ -73,7 +76,7 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
     merged: trace.states.map((_, at) => isMerged(trace, at)),
     first,
     loop: loop?.back && first + loop.start,
-    rises: loop?.rising?.rises,
+    rises: loop?.rising?.rises.map((rise) => ({ ...rise, variables: rise.variables.map(nameRising) })),
     stays: loop !== undefined && loop.back === undefined,
     failure: trace.arbitrary && options.violated ? `${options.violated} is not inductive` : formatFailure(options),
     reason: options.failing ? formatErrorReason(trace, model, options.failing) : why && formatReason(why, trace, model),

@@ -21,7 +21,7 @@ it.each([
   [["json"], /"rising": {\s*"to": {.*"attempt": 2.*"by": 1/s],
   [["mermaid"], /Steps 2 to 4 repeat for ever/],
   [["svg"], />\+1</],
-  [["scene"], /Repeats forever, and each round raises attempt and requests by 1/],
+  [["scene"], /Repeats forever, and each round raises attempt and numbers in requests by 1/],
 ])("a saved rising loop is shown as %j", async (format, pattern) => {
   expect((await traceInProcess(RUN, ["--format", ...format])).stdout).toMatch(pattern);
 });
