@@ -9,7 +9,7 @@ import { VERDICT_MODES, type VerdictMode } from "../result/hidden-verdict.js";
  * JSON. The query `?proof&every=N,T&without=Lemma&also=deadlock` opens the proof, `?model=four&scene` the scene,
  * `?play` its game, `?graph` the state graph, and `?run=late` a run in its model. Links are untrusted data.
  * `?diagram` opens the space-time diagram, even if there is a scene, and `&scene=table` the table of the scene.
- * `?run=late&state=6` opens a run in that state.
+ * `?run=late&state=6` opens a run in that state, and `?model=hasty&state=8` the trace of a failure.
  */
 
 const VERSION = "1";
@@ -111,7 +111,7 @@ export async function readLink(hash: string): Promise<string | Snapshot | undefi
 }
 
 interface ShortLink extends Pick<SpecInput, "file" | "model">, Omit<Snapshot, "spec"> {
-  /** The index of the state in which the run opens. */
+  /** The index of the state in which the run or the trace opens. */
   readonly position?: number | undefined;
 }
 

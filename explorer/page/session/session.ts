@@ -167,7 +167,10 @@ export class Session {
       const checking = this.check(AUTOMATIC_CHECK_SECONDS, result);
       // A game does not wait for the check. If the spec has errors, the check reports them.
       if (isPlaying) await this.#showStart(spec).catch(() => {});
-      return checking;
+      await checking;
+      const shown = this.shown.peek();
+      if (position !== undefined && shown?.spec === spec && shown.outcome !== undefined) await this.go(position);
+      return;
     }
     // If the spec has errors, the replay throws, and the check reports them.
     const [outcomes, early] = await Promise.all([

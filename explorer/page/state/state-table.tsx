@@ -1,6 +1,13 @@
 import { Fragment } from "preact";
 import { pluralize } from "../../../src/report/phrases.js";
-import { type Heading, type Row, type Scalars, sum, type Table } from "../../../src/report/state-tables/blocks.js";
+import {
+  type Heading,
+  type Row,
+  type Scalars,
+  sum,
+  type Table,
+  type TableCell,
+} from "../../../src/report/state-tables/blocks.js";
 import type { Cell, Elements } from "../../../src/report/state-tables/cell.js";
 import { actorClass } from "../trace/actors.js";
 
@@ -9,6 +16,16 @@ const MAX_NAMED_KEYS = 4;
 /** A narrow table with more rows continues beside itself. */
 const MAX_PANE_ROWS = 10;
 const TAGS = { added: "ins", removed: "del", false: "mark" } as const;
+
+/** The table of a scene has the colours of its cards. */
+export type DrawnCell = TableCell & { readonly isDark?: boolean };
+export interface DrawnRow extends Row {
+  readonly cells: readonly DrawnCell[];
+  readonly tone?: "faulty" | "traitor" | undefined;
+}
+export interface DrawnTable extends Table {
+  readonly rows: readonly DrawnRow[];
+}
 
 export function ScalarList({ scalars }: { readonly scalars: Scalars }) {
   return (
@@ -107,9 +124,9 @@ function Grid({ table: { name, columns }, rows, actors }: Pick<TableProps, "tabl
   );
 }
 
-function TableRow(props: Pick<TableProps, "actors"> & { readonly row: Row; readonly hasRestColumn: boolean }) {
+function TableRow(props: Pick<TableProps, "actors"> & { readonly row: DrawnRow; readonly hasRestColumn: boolean }) {
   const { row, actors, hasRestColumn } = props;
-  const { cells, mark, rest = [] } = row;
+  const { cells, mark, tone, rest = [] } = row;
   const isContinued = rest.length > 0 && !hasRestColumn;
   const fields = rest.map(({ name, cell }) => (
     <Fragment key={name}>
@@ -120,12 +137,13 @@ function TableRow(props: Pick<TableProps, "actors"> & { readonly row: Row; reado
   ));
   return (
     <>
-      <tr class={`${mark ?? ""}${isContinued ? " continued" : ""}`}>
+      <tr class={`${mark ?? tone ?? ""}${isContinued ? " continued" : ""}`}>
         <Header heading={row} scope="row" />
         {cells.map((cell, at) => {
           const kind = cell.process === undefined ? "" : `label ${actorClass(cell.process, actors)}`;
+          const style = cell.isProse ? "prose" : cell.isDark ? "dark" : kind;
           return (
-            <td key={at} class={`${classOf(cell)} ${cell.isProse ? "prose" : kind}`} title={titleOf(cell)}>
+            <td key={at} class={`${classOf(cell)} ${style}`} title={titleOf(cell)}>
               <Value cell={cell} />
               {at === 0 && mark && <span class="hidden"> ({mark})</span>}
             </td>

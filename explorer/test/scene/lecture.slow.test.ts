@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { chromium, expectState, expectText, openBrowser, poll } from "../open-browser.js";
+import { chromium, expectState, expectText, linkTo, openBrowser, poll } from "../open-browser.js";
 
 describe.skipIf(chromium === undefined)("on a projector", () => {
   const opened = openBrowser("/", "picture");
@@ -16,6 +16,41 @@ describe.skipIf(chromium === undefined)("on a projector", () => {
       await page.keyboard.press(String(key));
       await expectState(page).toBe(`State ${state} of ${length}`);
     }
+  });
+
+  it("the table of six generals has the colours of the cards and the verdict, and fills the page", async () => {
+    const page = await opened.open("#examples/seven_generals.steps?model=six&scene=table", { viewport });
+    await expectText(page, ".scene .violation").toContain("✗ Obedience is violated");
+    expect(await page.locator(".scene .faulty th").allTextContents()).toEqual(["✗ general 3 · loyal"]);
+    expect(await page.locator(".scene .traitor").count()).toBe(2);
+    expect(await page.locator(".scene .faulty .dark").count()).toBe(3);
+    expect((await page.locator(".scene table").boundingBox())?.height).toBeGreaterThan(viewport.height / 2);
+    await page.keyboard.press("ArrowLeft");
+    await poll(() => page.locator(".scene :is(.violation, .faulty)").count()).toBe(0);
+  });
+
+  it("a link opens the trace of a failure in the state that it names", async () => {
+    const page = await opened.open("#examples/bakery.steps?model=hasty&state=8", { viewport });
+    await expectState(page).toBe("State 8 of 13");
+    await expectText(page, ".scene svg").toContain("P(2) thinks that P(1) is away");
+  });
+
+  it("split votes are named, and their loop is described once", async () => {
+    const page = await opened.open("#examples/partial_cut.steps?model=collisions&scene", { viewport });
+    await expectText(page, ".scene svg").toMatch(/a leader needs two/);
+    await expectText(page, ".scene svg").toMatch(/raises term and numbers in inbox by 1/);
+    expect(await page.locator(".scene .tools .bad").count()).toBe(0);
+  });
+
+  it("code gets the room of refused steps, and of a line that the scene marks", async () => {
+    const run = await opened.open("#examples/bakery.steps?run=tie", { viewport });
+    await expectText(run, '.scene svg[aria-label^="State 15"]').not.toContain("⊘");
+    const page = await opened.open(
+      linkTo("spec S\nvar x: 0..2 = 0\nprocess P(i in 1..2) { a: x += 1  assert x < 2 }"),
+      { viewport },
+    );
+    await expectText(page, ".scene svg").toContain("an assertion fails");
+    expect(await page.locator(".fault .diagnostic-source").isVisible()).toBe(false);
   });
 
   it("the graph of the counter has large letters", async () => {
