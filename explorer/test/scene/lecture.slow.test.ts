@@ -1,5 +1,6 @@
+import { deflateRawSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { chromium, expectState, expectText, linkTo, openBrowser, poll } from "../open-browser.js";
+import { chromium, expectState, expectText, openBrowser, poll } from "../open-browser.js";
 
 describe.skipIf(chromium === undefined)("on a projector", () => {
   const opened = openBrowser("/", "picture");
@@ -42,13 +43,16 @@ describe.skipIf(chromium === undefined)("on a projector", () => {
     expect(await page.locator(".scene .tools .bad").count()).toBe(0);
   });
 
-  it("code gets the room of refused steps, and of a line that the scene marks", async () => {
-    const run = await opened.open("#examples/bakery.steps?run=tie", { viewport });
-    await expectText(run, '.scene svg[aria-label^="State 15"]').not.toContain("⊘");
-    const page = await opened.open(
-      linkTo("spec S\nvar x: 0..2 = 0\nprocess P(i in 1..2) { a: x += 1  assert x < 2 }"),
-      { viewport },
-    );
+  it("code gets the room of the refused steps", async () => {
+    const page = await opened.open("#examples/bakery.steps?run=tie", { viewport });
+    await expectText(page, ".scene svg").toContain("in critical section");
+    expect(await page.locator(".scene svg").textContent()).not.toContain("⊘");
+  });
+
+  it("code gets the room of a line that the scene marks", async () => {
+    const spec = { file: "s.steps", text: "spec S\nvar x: 0..2 = 0\nprocess P(i in 1..2) { a: x += 1  assert x < 2 }" };
+    const packed = deflateRawSync(JSON.stringify({ spec, tab: "Scene", isCalm: true })).toString("base64url");
+    const page = await opened.open(`#1.${packed}`, { viewport });
     await expectText(page, ".scene svg").toContain("an assertion fails");
     expect(await page.locator(".fault .diagnostic-source").isVisible()).toBe(false);
   });
