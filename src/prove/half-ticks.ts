@@ -4,13 +4,17 @@ import { findViolation, type Violation } from "../doubts/half-ticks/violation.js
 import { DEADLOCK } from "../doubts/shared/claims.js";
 import { type Remark, withRemarks } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
+import type { Model } from "../steps/model.js";
 import { withHalfTicks } from "../steps/time/time.js";
 import { isProvable } from "./check/obligations.js";
-import type { Deadline } from "./deadline.js";
+import { Runner } from "./concrete/runner.js";
+import { Deadline } from "./deadline.js";
 import { withoutProofsOf } from "./misread.js";
 import type { Problem } from "./problem.js";
 import { checkUntil, withSafetyOnly } from "./refute/breadth.js";
+import { probe } from "./refute/probe.js";
 import { type ProofResult, provedIn } from "./result.js";
+import { PRICES, SECOND } from "./work.js";
 
 /*
  * A proof covers whole ticks. As in a check, a claim that half ticks break is false in real time, and stays undecided.
@@ -19,6 +23,9 @@ import { type ProofResult, provedIn } from "./result.js";
 
 /** A proof leaves out these errors, which whole ticks can have too. */
 const LIMITS_OF_ENGINES = ["overflow", "limit", "recursion"];
+
+/** Costly states get fewer, so that the search leaves time for the proof. The seconds are seconds of work. */
+const COSTLY = { seconds: 5, states: 1000 };
 
 export interface HalfTicks {
   /** Its traces have a real `now`. */
@@ -36,10 +43,16 @@ export async function searchHalfTicks(problem: Problem, deadline: Deadline): Pro
   if (halved === undefined) return undefined;
   const searched = { ...withSafetyOnly(halved), constraints: halved.constraints };
   const claims = halved.claims.filter((_, at) => isProvable(at, halved)).map(({ name }) => name);
-  const options = { claims: [...claims, DEADLOCK], continue: true, maxStates: MIN_STATES };
+  const options = { claims: [...claims, DEADLOCK], continue: true, maxStates: affordableStates(searched) };
   const result = await checkUntil(deadline, searched, options);
   const faults = result.faults.filter(({ fault }) => !LIMITS_OF_ENGINES.includes(fault.kind));
   return { found: checkInRealTime({ ...result, faults }, searched), span: model.tree.spec.name.span };
+}
+
+function affordableStates(model: Model): number {
+  const cost = probe(new Runner(model), [], 200, new Deadline(0.1));
+  const price = cost ? cost.steps * PRICES.compiledStep + cost.nodes * PRICES.compiledNode : Infinity;
+  return Math.min(MIN_STATES, Math.max(COSTLY.states, Math.floor((SECOND * COSTLY.seconds) / price)));
 }
 
 /** Returns what half ticks break of the proved verdicts. `deadlock` stands for the errors of steps. */

@@ -172,6 +172,12 @@ it.each([
   expect([result.status, hasRemark(result, "fails between ticks")]).toEqual(["fails", false]);
 });
 
+it.each([19_000, 90_000])("leaves time for the proof if a step has %d branches", async (count) => {
+  const text = `spec T  var t: time = now  var x: 0..${count} = 0  invariant Past: t <= now
+    action Store(v in 1..${count}) { x := v  t := now }`;
+  expect((await proofOf(text, [])).status).toBe("proved");
+});
+
 it("gives a proof the steps of the oracle", () => {
   const ticks = Array.from({ length: 20 }, (_, seed) => compareProofWithOracle(seed + 1));
   expect(ticks.reduce((sum, count) => sum + count)).toBeGreaterThan(100);
