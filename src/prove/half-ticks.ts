@@ -35,18 +35,25 @@ export interface HalfTicks {
 
 type Verdicts = Parameters<typeof provedIn>[0] & Pick<ProofResult, "errors">;
 
-/** Returns undefined if the spec has no time, or if half ticks do not apply to it. */
-export async function searchHalfTicks(problem: Problem, deadline: Deadline): Promise<HalfTicks | undefined> {
+/** Returns no search if the spec has no time, or if half ticks do not apply to it. */
+export async function searchHalfTicks(problem: Problem, deadline: Deadline): Promise<HalfTicks[]> {
   const model = problem.model.proof?.deadlines && problem.modelForCheck;
-  if (!model?.time || model.time.countsTicks || isDiscrete(model)) return undefined;
+  if (!model?.time || model.time.countsTicks || isDiscrete(model)) return [];
   const halved = withHalfTicks(model.time.original);
-  if (halved === undefined) return undefined;
-  const searched = { ...withSafetyOnly(halved), constraints: halved.constraints };
+  if (halved === undefined) return [];
   const claims = halved.claims.filter((_, at) => isProvable(at, halved)).map(({ name }) => name);
+  const free = withSafetyOnly(halved);
+  const { constraints } = halved;
+  // A proof ignores the constraints, but a search within them gets deeper.
+  const within = constraints.length > 0 ? [await search({ ...free, constraints }, claims, deadline)] : [];
+  return [...within, await search(free, claims, deadline)];
+}
+
+async function search(searched: Model, claims: readonly string[], deadline: Deadline): Promise<HalfTicks> {
   const options = { claims: [...claims, DEADLOCK], continue: true, maxStates: affordableStates(searched) };
   const result = await checkUntil(deadline, searched, options);
   const faults = result.faults.filter(({ fault }) => !LIMITS_OF_ENGINES.includes(fault.kind));
-  return { found: checkInRealTime({ ...result, faults }, searched), span: model.tree.spec.name.span };
+  return { found: checkInRealTime({ ...result, faults }, searched), span: searched.tree.spec.name.span };
 }
 
 function affordableStates(model: Model): number {
@@ -56,13 +63,17 @@ function affordableStates(model: Model): number {
 }
 
 /** Returns what half ticks break of the proved verdicts. `deadlock` stands for the errors of steps. */
-export function findBetweenTicks(halves: HalfTicks | undefined, proof: Verdicts): Violation | undefined {
+export function findBetweenTicks(searches: readonly HalfTicks[], proof: Verdicts): Violation | undefined {
   const proved = [...provedIn(proof), ...(proof.errors.status === "proved" ? [DEADLOCK] : [])];
-  return halves && findViolation(halves.found, proved, halves.span);
+  return searches.map(({ found, span }) => findViolation(found, proved, span)).find(Boolean);
 }
 
-export function withoutBrokenProofs(result: ProofResult, halves: HalfTicks | undefined): ProofResult {
-  const violation = findBetweenTicks(halves, result);
+export function withoutBrokenProofs(result: ProofResult, searches: readonly HalfTicks[]): ProofResult {
+  return searches.reduce(withoutProofsBrokenBy, result);
+}
+
+function withoutProofsBrokenBy(result: ProofResult, halves: HalfTicks): ProofResult {
+  const violation = findBetweenTicks([halves], result);
   if (violation === undefined) return result;
   const { remark, gap } = violation;
   // Each proof rests on the absence of errors.

@@ -153,6 +153,12 @@ describe("a claim that only half ticks break", () => {
     expect(await proofOf(text, [])).toMatchObject({ status: "undecided", errors: { reason: REASON } });
   });
 
+  it("is undecided if it breaks beyond a constraint, which a proof ignores", async () => {
+    const text = `spec T  var t: time = now  var n: 0.. = 0  action Raise { n += 1 }  constraint Small: n <= 1
+      invariant Whole: n < 3 or now <= t or now >= t + 1`;
+    expect(await proofOf(text, [])).toMatchObject({ status: "undecided", claims: [{ reason: REASON }] });
+  });
+
   it("does not concern the proof of another claim", async () => {
     expect(await proofOf(WHOLE, [], ["Past"])).toMatchObject({ status: "proved" });
   });
