@@ -6,6 +6,7 @@ import { type Remark, withRemarks } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
 import type { Model } from "../steps/model.js";
 import { withHalfTicks } from "../steps/time/time.js";
+import { magnitudeOf } from "../typed/values/domain.js";
 import { isProvable } from "./check/obligations.js";
 import { Runner } from "./concrete/runner.js";
 import { Deadline } from "./deadline.js";
@@ -26,6 +27,9 @@ const LIMITS_OF_ENGINES = ["overflow", "limit", "recursion"];
 
 /** Costly states get fewer, so that the search leaves time for the proof. The seconds are seconds of work. */
 const COSTLY = { seconds: 5, states: 1000 };
+
+/** If a collection can grow with each step, the memory of a search grows with the square of its depth. */
+const DEPTH_OF_GROWTH = 1000;
 
 export interface HalfTicks {
   /** Its traces have a real `now`. */
@@ -50,8 +54,9 @@ export async function searchHalfTicks(problem: Problem, deadline: Deadline): Pro
 }
 
 async function search(searched: Model, claims: readonly string[], deadline: Deadline): Promise<HalfTicks> {
-  const options = { claims: [...claims, DEADLOCK], continue: true, maxStates: affordableStates(searched) };
-  const result = await checkUntil(deadline, searched, options);
+  const mayGrow = searched.variables.some(({ type }) => type.kind !== "int" && magnitudeOf(type) === undefined);
+  const limits = { maxStates: affordableStates(searched), ...(mayGrow && { maxDepth: DEPTH_OF_GROWTH }) };
+  const result = await checkUntil(deadline, searched, { claims: [...claims, DEADLOCK], continue: true, ...limits });
   const faults = result.faults.filter(({ fault }) => !LIMITS_OF_ENGINES.includes(fault.kind));
   return { found: checkInRealTime({ ...result, faults }, searched), span: searched.tree.spec.name.span };
 }

@@ -159,6 +159,11 @@ describe("a claim that only half ticks break", () => {
     expect(await proofOf(text, [])).toMatchObject({ status: "undecided", claims: [{ reason: REASON }] });
   });
 
+  it("is undecided beside a list that grows for ever", async () => {
+    const text = `${WHOLE}  var log: seq of int = []  action Append { log := log ++ [len(log)] }`;
+    expect(await proofOf(text, [], ["Whole"])).toMatchObject({ status: "undecided", errors: { status: "proved" } });
+  });
+
   it("does not concern the proof of another claim", async () => {
     expect(await proofOf(WHOLE, [], ["Past"])).toMatchObject({ status: "proved" });
   });
@@ -182,6 +187,12 @@ it.each([19_000, 90_000])("leaves time for the proof if a step has %d branches",
   const text = `spec T  var t: time = now  var x: 0..${count} = 0  invariant Past: t <= now
     action Store(v in 1..${count}) { x := v  t := now }`;
   expect((await proofOf(text, [])).status).toBe("proved");
+});
+
+it("leaves time for the proof if a list grows for ever", async () => {
+  const text = `spec T  var t: time = now  var log: seq of int = []  invariant Past: t <= now
+    action Append { log := log ++ [len(log)]  t := now }`;
+  expect((await prove({ text }, solver, { seconds: 30 })).status).toBe("proved");
 });
 
 it("gives a proof the steps of the oracle", () => {
