@@ -3,9 +3,10 @@ import type { Gap } from "../../engine/remarks/gap.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { faultsOf } from "../shared/claims.js";
 
-export const ADVICE_ON_TICKS =
-  "If time is continuous, this is a bug of the design. Only if the real system does all its steps on the ticks of " +
-  "one clock, say so in the model: `holds I within ticks`.";
+const IF_DISCRETE =
+  "Only if the real system does all its steps on the ticks of one clock, say so in the model: `holds I within ticks`.";
+export const ADVICE_ON_TICKS = `If time is continuous, this is a bug of the design. ${IF_DISCRETE}`;
+const ADVICE_ON_STATE = `If time is continuous, the real system can reach it. ${IF_DISCRETE}`;
 
 export interface Violation {
   /** Has the traces. */
@@ -23,12 +24,13 @@ export function findViolation(
   const broken = asked.filter((claim) => hasWitness(claim) || faultsOf(claim, found).length > 0);
   if (broken.length === 0) return undefined;
   const claims = broken.map(({ name }) => name);
-  const sought = broken.every(({ kind }) => kind === "reachable") ? "such state" : "violation";
+  const isReached = broken.every(({ kind }) => kind === "reachable");
+  const [sought, repair] = isReached ? ["such state", ADVICE_ON_STATE] : ["violation", ADVICE_ON_TICKS];
   const reason = `whole ticks show no ${sought}, but half ticks do`;
   const faults = broken.flatMap((claim) => faultsOf(claim, found));
   const evidence = { claims: broken.filter(hasWitness), faults, premise: "with ticks of half the length" };
   const remark = remarkOn("fails between ticks", { claims, span, message: reason, evidence });
-  return { remark, gap: { code: remark.code, reason, repair: ADVICE_ON_TICKS, claims } };
+  return { remark, gap: { code: remark.code, reason, repair, claims } };
 }
 
 function hasWitness({ kind, status, trace }: ClaimResult): boolean {
