@@ -15,6 +15,7 @@ const OUR_MODULES = fileURLToPath(new URL("models/industrial", import.meta.url))
  * @property {string} [constraint] is added to the configuration
  * @property {string | readonly string[]} [without] keywords whose lines are removed, with the indented ones below
  * @property {string} [added] further lines of the configuration
+ * @property {string} [trusted] the claims and the name of a view that is not exact. `check` then accepts it, as TLC does
  * @property {string} [property] is checked under `LivenessSpec`, without view and symmetry
  * @property {() => string} [steps] returns a `.steps` spec, in place of a module
  * @property {number} [states] those of a complete search
@@ -23,7 +24,12 @@ const OUR_MODULES = fileURLToPath(new URL("models/industrial", import.meta.url))
 
 /** @type {Record<string, Source>} The models at their full size. */
 export const sources = {
-  Raft: { folder: "raft-tlaplus/specifications/standard-raft", module: "Raft", config: "Raft.cfg" },
+  Raft: {
+    folder: "raft-tlaplus/specifications/standard-raft",
+    module: "Raft",
+    config: "Raft.cfg",
+    trusted: "LeaderHasAllAckedValues, NoLogDivergence within view",
+  },
   etcd: { folder: "raft/tla", module: "MCetcdraft", config: "MCetcdraft.cfg" },
   Zab: { folder: "zookeeper-tla-spec/high-level-spec", module: "BoundedZab" },
   Mongo: { folder: "logless-reconfig", module: "MCMongoRaftReconfig", config: "models/MCMongoRaftReconfig.cfg" },
@@ -150,7 +156,7 @@ export function inFolderOf(source, clones, use) {
   });
 }
 
-function patched(original, { constants = {}, constraint, property, without = [], added }) {
+function patched(original, { constants = {}, constraint, property, without = [], added, trusted }) {
   let text = `${original}\n`;
   for (const [name, value] of Object.entries(constants)) {
     const line = new RegExp(String.raw`^(\s*(?:CONSTANTS?\s+)?${name}\s*=).*`, "m");
@@ -163,5 +169,6 @@ function patched(original, { constants = {}, constraint, property, without = [],
   for (const word of [without].flat()) text = text.replace(new RegExp(String.raw`^${word}\b.*(\n+ .*)*`, "m"), "");
   if (constraint !== undefined) text += `CONSTRAINT ${constraint}\n`;
   if (added !== undefined) text += `${added}\n`;
+  if (trusted !== undefined && /^VIEW /m.test(text)) text += `\\* @everystep holds ${trusted}\n`;
   return /^\s*CHECK_DEADLOCK/m.test(text) ? text : `${text}CHECK_DEADLOCK FALSE\n`;
 }

@@ -69,8 +69,7 @@ const models = [
     module: "MC",
     config: "MC.cfg",
     without: "SYMMETRY",
-    // TLC trusts the view, which is not exact.
-    added: "\\* @everystep holds SnapshotIsolation, Type_OK within vars_view",
+    trusted: "SnapshotIsolation, Type_OK within vars_view",
     sizes: [
       { TIME_DELTA: "{0}", states: 52_336 },
       { TIME_DELTA: "{1}", states: 111_664 },
