@@ -90,6 +90,7 @@ const releases = [
   "902c2683",
   "6cf72bf3",
   "ce4a41b9",
+  "aa419f5a",
   "game-ends",
 ];
 

@@ -22,6 +22,7 @@ it("there is a release to compare with", () => {
       "902c2683",
       "6cf72bf3",
       "ce4a41b9",
+      "aa419f5a",
     ]),
   );
 });
@@ -83,6 +84,19 @@ describe("the release ce4a41b9", () => {
     ["prime", ["text"], "W0106"],
   ])("has a run %s that is shown as %j", (name, format, word) => {
     const { status, stdout } = everystep(["trace", join(here, `ce4a41b9/runs/${name}.run`), "--format", ...format]);
+    expect([status, stdout.includes(word)]).toEqual([0, true]);
+  });
+});
+
+describe("the release aa419f5a", () => {
+  it.each([
+    ["ticks", ["text"], "6 ticks pass"],
+    ["ticks", ["csv", "--column", "4705 + Patience"], ",4711"],
+    ["half_ticks", ["text"], "With ticks of half the length"],
+    ["hang", ["text"], "the search for hangs"],
+    ["gap", ["text"], "`RandomElement`"],
+  ])("has a run %s that is shown as %j", (name, format, word) => {
+    const { status, stdout } = everystep(["trace", join(here, `aa419f5a/runs/${name}.run`), "--format", ...format]);
     expect([status, stdout.includes(word)]).toEqual([0, true]);
   });
 });

@@ -9,7 +9,7 @@ import { traceInProcess } from "./trace-in-process.js";
 /* Opens what each release has stored, with today's command: README.md says what a release's folder holds. */
 
 /** The gate opens the files of this release. */
-export const LATEST = "ce4a41b9";
+export const LATEST = "aa419f5a";
 
 export const here = join(root, "test/stored");
 /** The folders with runs or checkpoints. */
