@@ -3,3 +3,7 @@ import type { SecondProof } from "./second-proof.js";
 
 /** The doubts that need a proof of their own. Only the prover loads them. */
 export const SECOND_PROOFS: readonly SecondProof[] = [crashAtDone];
+
+/* A proof of a timed spec searches half ticks, as a check does. */
+export { isDiscrete, MIN_STATES } from "./half-ticks/doubt.js";
+export { ADVICE_ON_TICKS, findViolation, type Violation } from "./half-ticks/violation.js";

@@ -1,7 +1,5 @@
 import { checkInRealTime } from "../check/time/real-time.js";
-import { isDiscrete, MIN_STATES } from "../doubts/half-ticks/doubt.js";
-import { findViolation, type Violation } from "../doubts/half-ticks/violation.js";
-import { DEADLOCK } from "../doubts/shared/claims.js";
+import { findViolation, isDiscrete, MIN_STATES, type Violation } from "../doubts/of-proofs.js";
 import { type Remark, withRemarks } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
 import type { Model } from "../steps/model.js";
@@ -12,6 +10,7 @@ import { Runner } from "./concrete/runner.js";
 import { Deadline } from "./deadline.js";
 import { withoutProofsOf } from "./misread.js";
 import type { Problem } from "./problem.js";
+import { DEADLOCK } from "./progress/rule/rule.js";
 import { checkUntil, withSafetyOnly } from "./refute/breadth.js";
 import { probe } from "./refute/probe.js";
 import { type ProofResult, provedIn } from "./result.js";

@@ -1,4 +1,4 @@
-import { ADVICE_ON_TICKS } from "../../doubts/half-ticks/violation.js";
+import { ADVICE_ON_TICKS } from "../../doubts/of-proofs.js";
 import { describeMailboxes } from "../../engine/assumed.js";
 import {
   type HasRemarks,
