@@ -95,3 +95,23 @@ it.each([true, false])("a link with the steps of the counterexample stays a game
   expect(session.shown.value?.walk.steps).toHaveLength(1);
   expect([session.isPlaying.value, session.shown.value?.outcome?.name]).toEqual([isGame, isGame ? undefined : "Low"]);
 });
+
+it.each([
+  ["run", "n < 9", "followRun"],
+  ["counterexample", "n < 1", "replayTrace"],
+])("keeps a game that begins between the verdict of a slow check and its %s", async (_, claim, lateCall) => {
+  const worker = new HeldWorker();
+  const session = new Session({ search: worker, service: worker, stepper: worker, startup: Promise.resolve() });
+  const text = `spec Flip\nvar n: 0..1 = 0\naction Turn { n := 1 - n }\ninvariant Low: ${claim}\nrun once { Turn }`;
+  vi.useFakeTimers();
+  void session.open({ file: "flip.steps", text, model: undefined, constants: {} });
+  vi.runAllTimers();
+  vi.useRealTimers();
+  await worker.reply("readSettings", "firstState", "describeState", "checkSpec");
+
+  session.isPlaying.value = true;
+  session.enqueue(({ walk }) => session.show({ start: walk.start, steps: [] }));
+  await worker.reply("describeState", lateCall);
+  await worker.replyToAll();
+  expect([session.isPlaying.value, session.shown.value?.walk.steps]).toEqual([true, []]);
+});

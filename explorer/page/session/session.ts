@@ -286,17 +286,27 @@ export class Session {
   async showOutcome(spec: SpecInput, outcome: Outcome): Promise<void> {
     if (outcome.trace === undefined) return;
     const wasHidden = this.verdict.peek() === "hidden";
+    const hasGameBegun = this.#watchForGame();
     const walk = await this.workers.stepper.call("replayTrace", { spec, trace: outcome.trace });
+    if (hasGameBegun()) return;
     if (!wasHidden && this.verdict.peek() === "hidden") return this.#showStart(this.#checkedSpec ?? spec);
     await this.#show(spec, walk, outcome.weakness ? 0 : walk.steps.length, outcome);
   }
 
   /** Shows the first of these runs that the model has, by default at its end. Returns false if it has none. */
   async showRun(spec: SpecInput, names: readonly string[], position = Infinity): Promise<boolean> {
+    const hasGameBegun = this.#watchForGame();
     const found = await this.workers.stepper.call("followRun", { spec, names }, this.#specCalls);
     if (found === undefined || this.verdict.peek() === "hidden") return false;
+    if (hasGameBegun()) return true;
     await this.#show(spec, found.walk, Math.min(position, found.walk.steps.length), undefined, found.run);
     return true;
+  }
+
+  /** Returns a test of whether the user has begun a game since this call. A late reply must not replace it. */
+  #watchForGame(): () => boolean {
+    const wasPlaying = this.isPlaying.peek();
+    return () => !wasPlaying && this.isPlaying.peek() && this.shown.peek() !== undefined;
   }
 
   /** Shows another state of the walk. */
