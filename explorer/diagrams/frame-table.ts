@@ -48,7 +48,7 @@ export function tableOf(scene: Scene, index: number): DrawnTable {
   };
   const legend = [
     ...words.flatMap((word) => (shorten(word) === word ? [] : `${shorten(word)}: ${word}`)),
-    ...(lies ? ["red: a lie"] : []),
+    ...(lies ? ["red: false"] : []),
     ...[...origins].map((origin) => `${origin} → result`),
   ];
   return {
