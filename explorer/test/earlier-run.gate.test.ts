@@ -115,3 +115,17 @@ it.each([
   await worker.replyToAll();
   expect([session.isPlaying.value, session.shown.value?.walk.steps]).toEqual([true, []]);
 });
+
+it("shows the counterexample of another model if a game begins in the picture of the earlier one", async () => {
+  const worker = new HeldWorker();
+  const session = new Session({ search: worker, service: worker, stepper: worker, startup: Promise.resolve() });
+  void session.open({ file: "climb.steps", text, model: "low", constants: {} });
+  await worker.reply("checkSpec", "replayTrace", "describeState");
+  await worker.replyToAll();
+
+  void session.configure({ model: "high" });
+  await worker.reply("checkSpec");
+  session.isPlaying.value = true;
+  await worker.replyToAll();
+  expect([session.isPlaying.value, session.shown.value?.position]).toEqual([false, 3]);
+});

@@ -306,7 +306,7 @@ export class Session {
   /** Returns a test of whether the user has begun a game since this call. A late reply must not replace it. */
   #watchForGame(): () => boolean {
     const wasPlaying = this.isPlaying.peek();
-    return () => !wasPlaying && this.isPlaying.peek() && this.shown.peek() !== undefined;
+    return () => !wasPlaying && this.isPlaying.peek() && this.shown.peek()?.spec === this.#checkedSpec;
   }
 
   /** Shows another state of the walk. */
