@@ -147,7 +147,11 @@ def hasHead = isEmpty or exists a in A: head(log[a])
 `;
   const refines = 'refines Abstract from "abstract.steps"';
   test.each([
-    [`${token("fair", 5)}property X: exists p in A: eventually always owner == p`, "", "X is about too many symmetric values"],
+    [
+      `${token("fair", 5)}property X: exists p in A: eventually always owner == p`,
+      "",
+      "X is about too many symmetric values",
+    ],
     [`${logs}property X: always hasHead`, "", "the evaluation of X may end in an error"],
     [`${logs}always possible X: hasHead`, "", "the evaluation of X may end in an error"],
     [`${logs}step invariant X: hasHead or log' == log`, "", "has an error"],
