@@ -229,7 +229,11 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
     if (compiled === undefined) throw new RangeError("only a `.steps` spec has runs");
     if ("diagnostics" in compiled) return { kind: "invalid", diagnostics: compiled.diagnostics };
     const from = typeof run === "string" || run.from === undefined ? undefined : this.#stateOf(run.from);
-    const outcome = await followLines(this.#engine, compiled as CompiledRun<S>, { ...options, from });
+    const outcome = await followLines(this.#engine, compiled as CompiledRun<S>, {
+      ...options,
+      from,
+      model: this.model,
+    });
     if ("path" in outcome) return { kind: "fits", ...this.#describePath(outcome.path), states: outcome.states };
     const { path, ...misfit } = outcome.misfit;
     const whole = "name" in wanted ? { text: `run ${wanted.name}`, span: wanted.span } : undefined;

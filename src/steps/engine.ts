@@ -104,7 +104,7 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     formerIdentity: () => formerIdentityOf(program),
   };
   if (model.time === undefined || model.time.isReal) return engine;
-  return withClock(engine, () => interpret(withRealNow(model), claims));
+  return withClock(engine, (mayIdle) => interpret(withRealNow(model, mayIdle), claims));
 }
 
 function definitionNames({ tree }: Model): readonly string[] {

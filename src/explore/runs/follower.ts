@@ -2,6 +2,7 @@ import { limits } from "../../base/limits.js";
 import { present } from "../../base/present.js";
 import { forbiddenDeadlock } from "../../check/point-of-no-return.js";
 import type { Calls } from "../../engine/calls.js";
+import type { Outline } from "../../engine/outline.js";
 import type { Copies, RunLine, WantedStep } from "../../engine/runs/run.js";
 import { pacer, type Signal } from "../../engine/time-slices.js";
 import { PossibleStates, TooManyStates } from "../../search/possible-states.js";
@@ -21,6 +22,8 @@ import {
 } from "./ways.js";
 
 export interface FollowOptions<S> {
+  /** The model of a search. Unlike the engine's, it has no rising `now`, so time can pass in a loop. */
+  readonly model: Outline;
   /** The state in which the lines begin. With it, they may break any claim. Default: the initial states. */
   readonly from?: S | undefined;
   readonly maxStates?: number | undefined;
@@ -259,7 +262,7 @@ export class Follower<S> {
       for (const _ of states) this.ways.countStep();
       const steps = branches.map(({ step, next }) => ({ step, state: { values: engine.values(present(next)) } }));
       const walk = { start: { values: engine.values(start) }, steps };
-      const all = [false, true].flatMap((isStopped) => checkProperties(engine.model, parts, walk, { isStopped }));
+      const all = [false, true].flatMap((isStopped) => checkProperties(this.options.model, parts, walk, { isStopped }));
       for (const step of all.flatMap((each) => (each.kind === "unfair" ? each.owed : []))) owed.add(step);
       // Fairness may demand a step that has an error.
       const hasError = (state: S): boolean => engine.branches(state, true).some(({ fault }) => fault);

@@ -20,6 +20,7 @@ import type * as ast from "../syntax/ast.js";
 import { parseRunLines } from "../syntax/parse.js";
 import { runExpressions } from "../syntax/runs.js";
 import { declarationsOf } from "../syntax/visit.js";
+import { withRealNow } from "../time/time.js";
 import { compileStep, lostVariantOf, type RunContext } from "./compile-step.js";
 import { copiesOf } from "./copies.js";
 
@@ -68,7 +69,9 @@ function compileLines(lines: readonly ast.RunLine[], model: Model, source: Sourc
   };
   const all = lines.flatMap((line) => compileLine(line, source.slice(line.span), model, context) ?? []);
   if (context.errors.length > 0) return refuse(context.errors, source);
-  return { lines: all, copiesFor: (claims) => copiesOf(model, claims, lines, context) };
+  const copiesFor = (claims: readonly number[]) =>
+    copiesOf(model.time ? withRealNow(model, true) : model, claims, lines, context);
+  return { lines: all, copiesFor };
 }
 
 function compileLine(line: ast.RunLine, text: string, model: Model, context: RunContext): RunLine<State> | undefined {

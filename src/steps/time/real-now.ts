@@ -29,12 +29,21 @@ const COUNTDOWNS: TraceVariable = {
 };
 
 /** Adds `Engine.withRealNow`. `makeReal` interprets the model with a real `now`. */
-export function withClock(engine: InterpretedEngine, makeReal: () => InterpretedEngine): InterpretedEngine {
+export function withClock(
+  engine: InterpretedEngine,
+  makeReal: (mayIdle: boolean) => InterpretedEngine,
+): InterpretedEngine {
   let real: InterpretedEngine | undefined;
+  let idling: InterpretedEngine | undefined;
+  // A search leaves out a tick that changes nothing, but a line of a run may name it.
+  const calls = () => {
+    idling ??= shownEngine(makeReal(true), stored);
+    return idling.calls();
+  };
   const stored: InterpretedEngine = {
     ...engine,
     stateOf: (values) => engine.stateOf(storedValues(withCountdowns(values, engine.model), engine.model)),
-    withRealNow: () => (real ??= shownEngine(makeReal(), stored)),
+    withRealNow: () => (real ??= { ...shownEngine(makeReal(false), stored), calls }),
     agesOf: (state) => withAgesAsTexts(engine.values(state), engine.model),
   };
   return stored;

@@ -22,6 +22,8 @@ export interface Clock {
   readonly spans: Spans;
   /** True if a tick raises `now`. Otherwise it ages the instants. */
   readonly isReal: boolean;
+  /** True if a tick that changes nothing is always a step. */
+  readonly mayIdle?: boolean;
 }
 
 /** The messages of the model have their countdowns. Also returns the bounds of `within` and `delay`. */
@@ -51,7 +53,7 @@ export function withTick(model: Model, clock: Clock): { model: Model; deadlines:
     says: undefined,
     span: t.span,
   };
-  const claims = isDue && !model.proof ? withPremise(model, isDue, t) : model.claims;
+  const claims = model.proof ? model.claims : withPremise(model, isDue, t);
   const { actions, processes } = withCounting(counters, t);
   const losses = model.steppers.filter(({ kind }) => kind === "lose");
   const steppers = [
@@ -87,9 +89,13 @@ export function livenessClaimsOf(model: Model): readonly number[] {
 }
 
 /** Limits the properties to the behaviours in which time goes on. Each finite one continues to such a behaviour. */
-function withPremise(model: Model, isDue: Callable, t: Builder): Model["claims"] {
+function withPremise(model: Model, isDue: Callable | undefined, t: Builder): Model["claims"] {
+  const isEachTickAStep = isAboutSteps("property", model);
+  if (!isDue && !isEachTickAStep) return model.claims;
   const step = { kind: "action", index: model.actions.length, arguments: [] } as const;
   const passes = (): Expr => {
+    // Time stands still after the last idle tick, although nothing is due.
+    if (!isDue || isEachTickAStep) return t.node("taken", BOOL, { step });
     // Only a tick makes a counter due. But an overdue message can be due in every other state, without any tick.
     if (!model.channels.some(({ delay }) => delay)) return t.not(isDue());
     const isIdle = t.all([t.not(isDue()), t.not(t.node("enabled", BOOL, { step }))]);
@@ -140,7 +146,7 @@ function withCounting(counters: readonly Counter[], t: Builder): Pick<Model, "ac
 }
 
 /** A tick that changes nothing is no step, so that it hides no deadlock. In a proof, each tick is a step. */
-function passing(counters: readonly Counter[], { spans, isReal }: Clock, t: Builder): Block {
+function passing(counters: readonly Counter[], { spans, isReal, mayIdle = false }: Clock, t: Builder): Block {
   const { variables, channels, processes, proof } = t.model;
   const [now, one] = [t.place({ slot: NOW_SLOT, path: [] }), t.number(1)];
   const later = (value: Expr): Expr => (isReal ? value : aged(value, one, spans, t));
@@ -179,7 +185,7 @@ function passing(counters: readonly Counter[], { spans, isReal }: Clock, t: Buil
   return blockOf((out) => {
     const isSame = slots.map((slot) => t.equal(t.bind(t.place({ slot, path: [] }), out), t.place({ slot, path: [] })));
     if (isReal) isSame.push(t.bind(t.all(areAtFloors), out));
-    out.push(...changes, ...settling, ...unlessIdle(t.all(isSame), t));
+    out.push(...changes, ...settling, ...unlessIdle(t.all(isSame), mayIdle, t));
   });
 }
 
@@ -193,10 +199,11 @@ export function isAboutSteps(kind: "property" | "step invariant", { claims, defi
  * A claim about steps can fail in a tick that changes nothing. A step invariant needs one such tick in each behaviour,
  * and a property any number. Any of them can be the last, which shows a deadlock.
  */
-function unlessIdle(isIdle: Expr, t: Builder): Block {
-  const unless = (condition: Expr) => t.statement("when", { condition: t.not(condition), isSilent: true });
+function unlessIdle(isIdle: Expr, mayIdle: boolean, t: Builder): Block {
+  const unless = (condition: Expr): Block =>
+    mayIdle ? [] : [t.statement("when", { condition: t.not(condition), isSilent: true })];
   const isEndless = isAboutSteps("property", t.model);
-  if (!isEndless && !t.model.claims.some(({ kind }) => kind === "step invariant")) return [unless(isIdle)];
+  if (!isEndless && !t.model.claims.some(({ kind }) => kind === "step invariant")) return unless(isIdle);
   const flag = (name: string) => {
     const added = t.variable(name, BOOL, t.truth(false));
     t.variables[added.slot] = { ...present(t.variables[added.slot]), scope: { kind: "hidden", labels: [] } };
@@ -204,7 +211,7 @@ function unlessIdle(isIdle: Expr, t: Builder): Block {
   };
   const idled = flag("idled");
   const last = idled.put(t.truth(true));
-  const idle = [unless(idled.get()), isEndless ? t.statement("either", { branches: [[last], []] }) : last];
+  const idle = [...unless(idled.get()), isEndless ? t.statement("either", { branches: [[last], []] }) : last];
   // No other step changes this, as none changes `now`. So a tick never stutters, and never counts as another step.
   const isOdd = isEndless || isAboutSteps("step invariant", t.model) ? [flag("odd")] : [];
   return [t.branch(isIdle, idle), ...isOdd.map((each) => each.put(t.not(each.get())))];

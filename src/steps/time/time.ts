@@ -67,9 +67,9 @@ export function withHalfTicks(original: Model): Model | undefined {
 }
 
 /** Returns the model that traces show: `now` rises, and instants keep their values. It has the same slots and steps. */
-export function withRealNow(stored: Model): Model {
+export function withRealNow(stored: Model, mayIdle = false): Model {
   const time = present(stored.time);
-  const clock = { spans: time.spans, isReal: true };
+  const clock = { spans: time.spans, isReal: true, mayIdle };
   const { model } = withTick(withStores(time.original, clock), clock);
   return { ...withCopiesMarked(model, time.copies), time: { ...time, isReal: true } };
 }

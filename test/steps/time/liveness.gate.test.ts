@@ -174,3 +174,17 @@ describe.each(["reference", "generated"] as const)("a claim about steps, in the 
     expect(await verdictOf(`${DUE}action A { ${body} }`, { engine })).toBe(status);
   });
 });
+
+describe("time goes on when nothing ages", () => {
+  const FLIP = "var b: bool = false  var t: time = now\naction Flip { when now >= t  b := not b }\n";
+
+  it.each([
+    ["always eventually not taken Flip", "holds"],
+    ["always eventually b' == b", "holds"],
+    ["always eventually taken Flip", "fails"],
+    ["eventually always not taken Flip", "fails"],
+  ])("%s: %s", async (property, verdict) => {
+    for (const engine of ["reference", "generated"] as const)
+      expect(await verdictOf(`${FLIP}property P: ${property}`, { engine })).toBe(verdict);
+  });
+});
