@@ -271,6 +271,15 @@ describe("a verdict with time", () => {
     expect(remarks.filter(({ code }) => code === "step never taken")).toEqual([]);
   });
 
+  it.each([
+    ["action A { when now >= t + 4 and now >= x + 4  x := t }", false],
+    ["process P { a: when now >= t + 4 and now >= x + 4  x := t  goto a }", false],
+    ["action A { when now >= t + 4 and now >= x + 4 }", true],
+  ])("says that a step changes nothing only if it copies no old instant: %s", async (step, isIdle) => {
+    const result = await checked(`spec T  var t: time = now  var x: time = now - 1\n${step}`);
+    expect(hasRemark(result, "step changes nothing")).toBe(isIdle);
+  });
+
   it("counts the pause before code after a call", () => {
     const text = `${HEAD}procedure f() { var t: time = now  step: when now > t }
 process P { var mine: time = now  first: skip  f()  mine := now }`;

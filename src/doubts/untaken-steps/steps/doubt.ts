@@ -1,10 +1,14 @@
+import { present } from "../../../base/present.js";
 import type { StampVariant } from "../../../engine/language.js";
 import { listRemarks, replaceRemarks, subjectOf } from "../../../engine/remark.js";
 import type { Doubt } from "../../../engine/remarks/doubt.js";
 import type { CheckResult } from "../../../engine/result.js";
 import type { InterpretedEngine } from "../../../steps/engine.js";
 import { asWritten, type Model } from "../../../steps/model.js";
+import { hasInstants } from "../../../steps/time/instants.js";
 import { programOf } from "../../../typed/interpreter/semantics/program.js";
+import { allSteps } from "../../../typed/ir/steps.js";
+import { slotsWrittenIn } from "../../../typed/program/program.js";
 import { findIdleSteps, withUntakenBranches } from "../findings.js";
 import { listBuiltInSteps, withoutBuiltInSteps } from "./built-in-steps.js";
 import { withIdleSplitSteps } from "./idle-steps.js";
@@ -14,7 +18,8 @@ import { findUntakenArms } from "./untaken-arms.js";
 
 export const untakenSteps: Doubt<Model> = {
   find: findIdleSteps,
-  review: (result, { model, counters }) => withIdleSplitSteps(result, counters.arms ?? [], model),
+  review: (result, { model, counters }) =>
+    withIdleSplitSteps(withoutInstantStores(result, model), counters.arms ?? [], model),
   renumbered: { carry: (found, variant) => (variant.hasSets ? withoutIdleSteps(found, variant) : found) },
 };
 
@@ -32,6 +37,18 @@ export const untakenCode: Doubt<Model, InterpretedEngine> = {
     return idle.filter((name) => builtIn.includes(name) || steps.needsFlag(name));
   },
 };
+
+/** A step that replaces one old instant by another changes nothing in the ages. */
+function withoutInstantStores(found: CheckResult, { time }: Model): CheckResult {
+  if (time === undefined) return found;
+  const { original } = time;
+  const isOfInstants = (slot: number): boolean => hasInstants(present(original.variables[slot]).type);
+  const storing = allSteps(original).filter(({ body }) => slotsWrittenIn(body, original).some(isOfInstants));
+  const findings = listRemarks("finding", found).filter(
+    ({ code, span }) => code !== "step changes nothing" || !storing.some((each) => each.span.start === span?.start),
+  );
+  return replaceRemarks("finding", found, findings);
+}
 
 /** A step that only removes a message changes nothing in a set. */
 function withoutIdleSteps(found: CheckResult, { transfers = [] }: StampVariant): CheckResult {
