@@ -15,6 +15,8 @@ const OWN_ADDRESSES = 2.5e9;
 /** The number of memories that have to fit into the rest. If one does not, V8 ends the thread that asked for it. */
 const MEMORIES = 6;
 const PAGE = 2 ** 16;
+/** Z3 has a memory of 2 GiB. A proof has room for it from this limit on, because it has few other memories. */
+const PROOF = { pages: 2 ** 15, addressSpace: 8e9 };
 
 const FLAG = "--disable-wasm-trap-handler";
 
@@ -37,7 +39,8 @@ export function isRestartNeeded(): boolean {
 export async function restartWithFewerAddresses(): Promise<void> {
   const { spawn } = await import("node:child_process");
   const room = Math.max(readAddressLimit(), MIN_ADDRESS_SPACE) - OWN_ADDRESSES;
-  const pages = Math.min(Math.floor(room / MEMORIES / PAGE), 2 ** 16);
+  const least = process.argv[2] === "prove" && readAddressLimit() >= PROOF.addressSpace ? PROOF.pages : 0;
+  const pages = Math.min(Math.max(Math.floor(room / MEMORIES / PAGE), least), 2 ** 16);
   const args = [...process.execArgv, FLAG, `--wasm-max-mem-pages=${pages}`, ...process.argv.slice(1)];
   const child = spawn(process.execPath, args, { stdio: ["inherit", "inherit", "inherit", "ipc"], detached: true });
   const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;

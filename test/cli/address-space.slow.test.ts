@@ -25,6 +25,11 @@ describe("with a limit on the address space", () => {
     expect(run("sh", limited(kilobytes, "check", "examples/01-counter.steps")).status).toBe(1);
   });
 
+  it("of 12000000 kB a proof finds its lemmas", () => {
+    const args = ["prove", "specs/proofs/ticket_lock.steps", "--claim", "MutualExclusion", "--every", "N"];
+    expect(run("sh", limited(12_000_000, ...args)).status).toBe(0);
+  });
+
   it("of 3000000 kB the search is refused", () => {
     const { status, stderr } = run("sh", limited(3_000_000, "check", "specs/mutex.steps"));
     expect(stderr).toMatch(/^error: the address space is limited .*\n$/);
