@@ -64,7 +64,7 @@ export function stagesOf(
     { name: "first states", seconds: 0.3, maxTurns: 1, run: (seconds) => violations.atFirstSize(seconds) },
     search.stage(BRIEF),
     lassos.brief,
-    { name: "written invariants", seconds: 48, maxTurns: 4, ...asWritten(state) },
+    { name: "written invariants", seconds: 96, maxTurns: 3, ...asWritten(state) },
     { name: "small sizes", seconds: 0.3, maxTurns: 1, run: (seconds) => violations.atEachSize(seconds) },
     brief({ name: "thresholds", seconds: 4, maxTurns: 3, isDue: () => violations.hasThresholds, run: walk }),
     sizes,
