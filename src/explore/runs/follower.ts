@@ -196,7 +196,7 @@ export class Follower<S> {
           return misfits.enabled(way ? ways.trim(start, way) : start, step, this.#count);
         }
         if (way === undefined) return misfits.errorInStep(from, step, present(fault));
-        after.add(way);
+        after.add(step.isTick && this.#isIdleTick(from, way) ? from : way);
       }
     }
     const { wanted, last } = present(first);
@@ -208,6 +208,11 @@ export class Follower<S> {
     if (after.list.length === 0) return misfits.blocked(ways.trim(last), this.#count, wanted, ways.engine);
     this.#set = after.list;
     return undefined;
+  }
+
+  /** True if the spec has no step for this tick, so that a trace could not replay it. */
+  #isIdleTick(from: Way<S>, to: Way<S>): boolean {
+    return to.broken === from.broken && !this.ways.engine.branches(from.state, true).some(({ step }) => step.isTick);
   }
 
   async #until({ condition }: LineOf<S, "condition">): Promise<misfits.Misfit<S> | undefined> {

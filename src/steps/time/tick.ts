@@ -13,6 +13,7 @@ import { Refusal } from "./errors.js";
 import { Guards, isFalse } from "./guards.js";
 import { aged, atLeast, hasInstants, type Spans } from "./instants.js";
 import { NOW_SLOT } from "./lower.js";
+import { assumingTime } from "./premise.js";
 
 /* Adds the step that lets time pass, the counters that can hold it up, and the premise that time goes on. */
 
@@ -88,7 +89,7 @@ export function livenessClaimsOf(model: Model): readonly number[] {
   );
 }
 
-/** Limits the properties to the behaviours in which time goes on. Each finite one continues to such a behaviour. */
+/** Limits the properties to the behaviours in which time goes on. */
 function withPremise(model: Model, isDue: Callable | undefined, t: Builder): Model["claims"] {
   const isEachTickAStep = isAboutSteps("property", model);
   if (!isDue && !isEachTickAStep) return model.claims;
@@ -102,15 +103,11 @@ function withPremise(model: Model, isDue: Callable | undefined, t: Builder): Mod
     return t.join("or", t.node("taken", BOOL, { step }), isIdle);
   };
   const liveness = livenessClaimsOf(model);
-  return model.claims.map((claim, at) => {
-    const right = claim.predicate;
-    if (!right || !liveness.includes(at)) return claim;
-    // An explanation leaves out a part without text.
-    const left = t.at({ start: right.span.start, end: right.span.start }, () =>
-      t.node("always", BOOL, { operand: t.node("eventually", BOOL, { operand: passes() }) }),
-    );
-    return { ...claim, predicate: t.at(right.span, () => t.node("implies", BOOL, { left, right, site: undefined })) };
-  });
+  return model.claims.map((claim, at) =>
+    claim.predicate && liveness.includes(at)
+      ? { ...claim, predicate: assumingTime(claim.predicate, passes, t) }
+      : claim,
+  );
 }
 
 /** Lets each step restart its own count, and those of the steps that it disables. */

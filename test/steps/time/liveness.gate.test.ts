@@ -188,3 +188,20 @@ describe("time goes on when nothing ages", () => {
       expect(await verdictOf(`${FLIP}property P: ${property}`, { engine })).toBe(verdict);
   });
 });
+
+describe.each(["", "within 2"])("a prefix breaks a property without a loop, with the bound `%s`", (bound) => {
+  it.each([
+    "always (taken A => n == 0)",
+    "always (n == 1 => always n == 1)",
+    "not eventually (taken A and n == 1)",
+    "(always n' <= 1) and (eventually n == 1)",
+    "forall i in 1..2: always (taken A => n < i)",
+  ])("%s", async (property) => {
+    const { claims } = await checked(`spec T  var t: time = now  var n: 0..5 = 0
+      fair action A ${bound} { when now >= t + 1  n += 1 }
+      constraint Small: n < 4
+      property P: ${property}`);
+    const claim = claims.find(({ name }) => name === "P");
+    expect([claim?.status, claim?.trace?.loop]).toEqual(["fails", undefined]);
+  });
+});

@@ -28,10 +28,16 @@ describe("a tick that changes nothing", () => {
     [`${LATE}\nproperty P: eventually taken Go`, "Tick; Tick; Tick; Tick; fails P", "fits"],
     [`${LATE}\nproperty P: eventually n == 1`, "Tick; Tick; Tick; Tick; fails P", "fits"],
     [`${LATE}\nfairness weak: Go\nproperty P: eventually n == 1`, "Tick; Tick; Tick; Tick; fails P", "fails"],
+    [`${LATE}\nproperty P: always (taken Go => n == 1)`, "Tick; Tick; Go; fails P", "fits"],
     [COPIES, "Send; Hear; Hear; Hear; Tick; Tick; Tick; Go", "fits"],
     [COPIES, "Send; Hear; Hear; Hear; Tick; Tick; refused Tick", "refused"],
   ])("is a step of a run: case %#", async (spec, lines, outcome) => {
     expect(await outcomeOf(spec, lines)).toBe(outcome);
+  });
+
+  it("is left out of the trace, which has only steps of the spec", async () => {
+    const followed = await createStepper(modelOf(LATE)).follow({ lines: "Tick; Tick; Tick; Tick; Go" });
+    expect("steps" in followed && followed.steps.map(({ step }) => step.name)).toEqual(["Tick", "Tick", "Go"]);
   });
 });
 
