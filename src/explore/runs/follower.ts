@@ -196,7 +196,7 @@ export class Follower<S> {
           return misfits.enabled(way ? ways.trim(start, way) : start, step, this.#count);
         }
         if (way === undefined) return misfits.errorInStep(from, step, present(fault));
-        after.add(step.isTick && this.#isIdleTick(from, way) ? from : way);
+        after.add(step.isTick ? this.#afterTick(from, way) : way);
       }
     }
     const { wanted, last } = present(first);
@@ -210,9 +210,10 @@ export class Follower<S> {
     return undefined;
   }
 
-  /** True if the spec has no step for this tick, so that a trace could not replay it. */
-  #isIdleTick(from: Way<S>, to: Way<S>): boolean {
-    return to.broken === from.broken && !this.ways.engine.branches(from.state, true).some(({ step }) => step.isTick);
+  /** A trace could not replay an idle tick for which the spec has no step. So only its broken claims remain. */
+  #afterTick(from: Way<S>, to: Way<S>): Way<S> {
+    if (this.ways.engine.branches(from.state, true).some(({ step }) => step.isTick)) return to;
+    return { ...from, broken: to.broken.map((each) => (from.broken.includes(each) ? each : { ...each, at: from })) };
   }
 
   async #until({ condition }: LineOf<S, "condition">): Promise<misfits.Misfit<S> | undefined> {

@@ -35,9 +35,12 @@ describe("a tick that changes nothing", () => {
     expect(await outcomeOf(spec, lines)).toBe(outcome);
   });
 
-  it("is left out of the trace, which has only steps of the spec", async () => {
-    const followed = await createStepper(modelOf(LATE)).follow({ lines: "Tick; Tick; Tick; Tick; Go" });
-    expect("steps" in followed && followed.steps.map(({ step }) => step.name)).toEqual(["Tick", "Tick", "Go"]);
+  it.each([
+    [LATE, "Tick; Tick; Tick; Tick; Go", "Tick Tick Go"],
+    [`${LATE}\nstep invariant S: n == 1 => n' == 2`, "Tick; Tick; Tick; Go; Tick; fails S", "Tick Tick Tick Go"],
+  ])("is left out of the trace, which has only steps of the spec: case %#", async (spec, lines, names) => {
+    const followed = await createStepper(modelOf(spec)).follow({ lines });
+    expect(followed.kind === "fits" && followed.steps.map(({ step }) => step.name).join(" ")).toBe(names);
   });
 });
 
