@@ -77,7 +77,8 @@ describe("the first signal", () => {
     ["between two steps", "TRUE"],
     [
       "in a long evaluation",
-      'TLCGet("duration") < 2 \\/ (PrintT("stuck") /\\ \\A a, b, c \\in 1..9999 : a + b + c + x > 0)',
+      // The initial state of a later walk prints nothing.
+      'x = 0 \\/ TLCGet("duration") < 2 \\/ (PrintT("stuck") /\\ \\A a, b, c \\in 1..9999 : a + b + c + x > 0)',
     ],
   ])("ends `tlc -simulate` %s with its counts and its time", async (_, claim) => {
     const module = `---- MODULE M ----\nEXTENDS Naturals, TLC\nVARIABLE x\nInit == x = 0\nNext == x' = 1 - x\nI == ${claim}\n====`;
