@@ -6,7 +6,7 @@ import { readLink, type Snapshot } from "../page/session/link.js";
 import type { SpecInput } from "../types.js";
 import { stepperOf } from "../worker/compile.js";
 import { findLinkedTrace, replayLink } from "../worker/walks.js";
-import { chromium, openBrowser, poll } from "./open-browser.js";
+import { chromium, expectText, openBrowser, poll } from "./open-browser.js";
 
 const folder = new URL("../../test/stored/a5797dd/links/", import.meta.url);
 
@@ -91,6 +91,7 @@ const releases = [
   "6cf72bf3",
   "ce4a41b9",
   "aa419f5a",
+  "4034bb3c",
   "game-ends",
 ];
 
@@ -111,6 +112,24 @@ describe.skipIf(chromium === undefined).each(releases)("a link of %s", (release)
     for (const [selector, stored] of Object.entries<string>(shows)) {
       const text = REWORDED[`${release} ${name} ${stored}`] ?? stored;
       await poll(() => page.locator(selector).allTextContents()).toContainEqual(expect.stringContaining(text));
+    }
+  });
+});
+
+describe.skipIf(chromium === undefined)("a draft of 4034bb3c", () => {
+  const drafts = new URL("../../4034bb3c/drafts/", folder);
+  const site = openBrowser("/");
+
+  it.each(readdirSync(drafts))("%s opens with its edits and its conflict", async (name) => {
+    const { storage, texts, shows } = JSON.parse(readFileSync(new URL(name, drafts), "utf8"));
+    const page = await site.open();
+    await page.evaluate((items) => void Object.assign(localStorage, items), storage);
+    await page.getByRole("button", { name: "Open another spec" }).click();
+    await page.getByRole("button", { name: "Edited in this browser" }).click();
+    for (const [selector, text] of Object.entries(shows)) await expectText(page, selector).toBe(text);
+    for (const [file, text] of Object.entries(texts)) {
+      await page.getByRole("navigation", { name: "Files" }).getByRole("button", { name: file }).click();
+      await expectText(page, ".cm-content").toContain(text);
     }
   });
 });

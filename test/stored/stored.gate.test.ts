@@ -23,6 +23,7 @@ it("there is a release to compare with", () => {
       "6cf72bf3",
       "ce4a41b9",
       "aa419f5a",
+      "4034bb3c",
     ]),
   );
 });

@@ -9,7 +9,7 @@ import { traceInProcess } from "./trace-in-process.js";
 /* Opens what each release has stored, with today's command: README.md says what a release's folder holds. */
 
 /** The gate opens the files of this release. */
-export const LATEST = "aa419f5a";
+export const LATEST = "4034bb3c";
 
 export const here = join(root, "test/stored");
 /** The folders with runs or checkpoints. */
@@ -82,8 +82,8 @@ export function testStoredFiles(name: string): void {
     copyFileSync(join(folder, "checkpoints", `${name}.saved`), saved);
     const args = ["check", file, ...(expected.again ?? []), "--resume", saved, "--format", "json"];
     const { stdout, stderr } = everystep(args, { cwd: specs, env });
-    // The ladder shows its progress there until the verdict comes.
-    expect(stderr.replace(/^Within bounds: .*\n/gm, "")).toMatch(warnings[name] ?? /^$/);
+    // The ladder shows its progress there until the verdict comes, and an undecided check its advice.
+    expect(stderr.replace(/^(Within bounds|Next): .*\n/gm, "")).toMatch(warnings[name] ?? /^$/);
     expect(missingFacts(verdictOf(end), JSON.parse(stdout))).toEqual([]);
   });
 }
