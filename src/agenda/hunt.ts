@@ -142,7 +142,7 @@ async function searchIfSmall(agenda: Agenda, { signal, facts, found }: Turn): Pr
   return result.cut === undefined || result.cut.kind === "max-depth" ? result : undefined;
 }
 
-function cutOf({ signal, seconds = 0 }: InternalOptions, clock: Clock): Cut | undefined {
+export function cutOf({ signal, seconds = 0 }: InternalOptions, clock: Clock): Cut | undefined {
   if (signal?.aborted) return { kind: signal.reason === "memory" ? "memory" : "interrupted" };
   return clock.secondsLeft() === 0 ? { kind: "time", seconds } : undefined;
 }

@@ -1,10 +1,15 @@
+import type { Bounds } from "../base/bounds.js";
+import { present } from "../base/present.js";
 import { HangSearch, hangClaims } from "../check/hangs/hang-search.js";
 import { isLimited } from "../check/options.js";
+import { undecidedResult } from "../check/undecided-result.js";
+import type { Outline } from "../engine/outline.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import { pacer } from "../engine/time-slices.js";
 import { languageOf } from "../languages.js";
 import type { Agenda } from "./agenda.js";
 import { HANGS } from "./hang-task.js";
+import { cutOf } from "./hunt.js";
 import type { Task, Turn } from "./task.js";
 
 /*
@@ -19,7 +24,7 @@ const LOOKS = { first: 3_000_000, growth: 2 };
 /** These follow at once if a look shows that the spec is endless, and no other task has. */
 const SPARE_LOOKS = 6;
 
-/** For each property, after a search that constraints have made finite. */
+/** For each property, after a search that constraints or bounds have made finite. */
 const WORK_PAST_CONSTRAINTS = 1_500_000;
 
 export class RisingLooks implements Task {
@@ -30,12 +35,13 @@ export class RisingLooks implements Task {
   ) {}
 
   async run(turn: Turn): Promise<undefined> {
+    if (!this.#isAllowed) return;
     let due = LOOKS.first * (this.agenda.options.workers ?? 1);
     let spare = SPARE_LOOKS;
     let search: HangSearch | undefined;
     const isDue = (): boolean => (this.lassos.size > 0 || turn.work >= due) && !turn.facts.isDeciding && this.#isWanted;
     while (await turn.until(isDue)) {
-      search ??= this.#start(() => true);
+      search ??= this.#start(this.agenda.model, () => true);
       if (search === undefined || search.claims.length === 0) return;
       const isGuided = this.lassos.size > 0;
       const work = await this.#look(search);
@@ -46,15 +52,50 @@ export class RisingLooks implements Task {
   }
 
   /** A constraint such as `ballot <= 3` can end the first search before any look. */
-  async lookPastConstraints({ exact, counts, status, claims }: CheckResult): Promise<void> {
-    if (!exact || counts.outside === 0 || (status === "fails" && !this.agenda.options.continue)) return;
-    const search = this.#start((claim) => claims[claim + 1]?.status === "undecided");
-    if (search === undefined) return;
+  async lookPastConstraints(result: CheckResult): Promise<void> {
+    if (this.#isAllowed && result.exact && result.counts.outside > 0) await this.#lookPast(this.agenda.model, result);
+  }
+
+  /** A model with bounds passes on its rung. So this needs no `maySeekBugs`, and a limit that ends it is reported. */
+  async lookPastRung(result: CheckResult, bounds: Bounds): Promise<CheckResult> {
+    const { bounded, cut } = result;
+    if (bounded?.rung === undefined || cut || (await this.#lookPast(this.#within(bounds), result))) return result;
+    const { options, clock } = this.agenda;
+    return { ...result, cut: cutOf(options, clock), bounded: { ...bounded, rung: { ...bounded.rung, loops: [] } } };
+  }
+
+  /** Returns a result if a rising loop violates a property inside the bounds. Their rung would never end. */
+  async lookBeforeRung(bounds: Bounds): Promise<CheckResult | undefined> {
+    const { model, options, clock, facts } = this.agenda;
+    const open = undecidedResult(model, options.claims, { kind: "max-states", limit: 0 }, 0);
+    await this.#lookPast(this.#within(bounds), open);
+    return facts.isEndless ? { ...open, seconds: clock.totalSeconds() } : undefined;
+  }
+
+  /** Returns the model with the limits of a rung as constraints. */
+  #within(bounds: Bounds): Outline {
+    const { model } = this.agenda;
+    const rungs = present(languageOf(model).bounding).rungs(model);
+    return rungs.within(bounds, { base: model, watched: [], probed: [] }).model;
+  }
+
+  /** Returns false if it was stopped before it had done its work. */
+  async #lookPast(model: Outline, { status, claims }: CheckResult): Promise<boolean> {
+    if (status === "fails" && !this.agenda.options.continue) return true;
+    const search = this.#start(model, (claim) => claims[claim + 1]?.status === "undecided");
+    if (search === undefined) return true;
     const [budget, pace] = [WORK_PAST_CONSTRAINTS * search.claims.length, pacer()];
-    while (this.#isWanted && !search.isOver && search.work < budget) {
+    while (!search.isOver && search.work < budget) {
+      if (!this.#isWanted) return false;
       await this.#look(search);
       await pace();
     }
+    return true;
+  }
+
+  get #isAllowed(): boolean {
+    const { options } = this.agenda;
+    return options.maySeekBugs === true && !isLimited(options);
   }
 
   get #isWanted(): boolean {
@@ -62,10 +103,10 @@ export class RisingLooks implements Task {
     return (options.continue === true || !facts.hasFailure) && !options.signal?.aborted && clock.secondsLeft() !== 0;
   }
 
-  #start(isOpen: (claim: number) => boolean): HangSearch | undefined {
-    const { model, options } = this.agenda;
+  #start(model: Outline, isOpen: (claim: number) => boolean): HangSearch | undefined {
+    const { options } = this.agenda;
     const { bounding } = languageOf(model);
-    if (bounding === undefined || !options.maySeekBugs || options.induct || isLimited(options)) return undefined;
+    if (bounding === undefined) return undefined;
     const claims = hangClaims(model, options.claims).filter((at) => isOpen(at) && bounding.risingRule(model, [at]));
     const { seed = 0, signal, onDecided: onFailure } = options;
     const own = { seed, signal, onFailure, lassos: this.lassos, isRisingOnly: true };

@@ -53,7 +53,7 @@ describe("the bounds of a run", () => {
     ["a large start", specOf("var a: int = 100  action A { a += 1 }", "a == 102", "A  A"), ["numbers=2"]],
     ["a negative number", specOf("var a: int = 0  action A { a -= 3 }", "a == -6", "A  A"), ["numbers=6"]],
     ["an unused bound", specOf("var a: int = 0  action A { a += 1 }", "a == 0", ""), ["numbers=0"]],
-    ["a huge number", specOf("var a: int = 0  action A { a := 2000000000 }", "a > 0", "A"), ["numbers=2000000000"]],
+    ["a huge number", specOf("var a: int = 0  action A { a += 2000000000 }", "a > 0", "A"), ["numbers=2000000000"]],
     [
       "a copy, which is an event, and a loss, which is none",
       specOf(

@@ -56,8 +56,15 @@ export class Ladder {
     readonly clock: Clock,
   ) {}
 
-  /** Checks one rung, or climbs until a limit. Returns undefined if the spec needs no bounds. */
-  async checkAlone(wanted: Bounds | true): Promise<CheckResult | undefined> {
+  /**
+   * Checks one rung, or climbs until a limit. Returns undefined if the spec needs no bounds.
+   *
+   * @param beforeEndless may return a result in place of a rung whose numbers are neither bounded nor renumbered
+   */
+  async checkAlone(
+    wanted: Bounds | true,
+    beforeEndless?: (bounds: Bounds) => Promise<CheckResult | undefined>,
+  ): Promise<CheckResult | undefined> {
     const ground = this.#prepare(false);
     if (ground === undefined) return undefined;
     const needsVariant = wanted !== true && !hasNumbers(wanted) && hasNumbers(ground.rungs.lowest);
@@ -69,6 +76,8 @@ export class Ladder {
       if (this.#renumbered.rung || this.#renumbered.latest?.found.cut)
         return this.#checkedRenumbered(this.#renumbered, variant, wanted);
     }
+    const early = needsVariant ? await beforeEndless?.(wanted) : undefined;
+    if (early) return early;
     const plain = new Climb(ground, wanted === true ? ground.rungs.lowest : wanted, wanted !== true);
     this.#plain = plain;
     const isCovered = (): boolean => this.#renumbered?.end === "top" && this.#coversClaims();

@@ -7,8 +7,9 @@ import type { Block, Claim, Expr, Type } from "../../typed/ir/ir.js";
 import { allStatements } from "../../typed/ir/steps.js";
 import { hasPart, hasSend, ownExpressions, withChildren } from "../../typed/ir/visit.js";
 import { Builder } from "../memory/terms.js";
-import { type Model, withTree } from "../model.js";
+import { asWritten, type Model, withTree } from "../model.js";
 import { inVariable, listsAtMost, messagesAtMost, numbersAtLeast, numbersAtMost, type Test } from "./conditions.js";
+import { listCopies } from "./copies.js";
 import { type Counter, countersOf, isChannel, listUnread } from "./counters.js";
 import { besideOthers, isLimitMark, listSteps, receives, withinLimits, withMarks, withRoom } from "./marks.js";
 import { Rising } from "./rising-bounds.js";
@@ -36,6 +37,8 @@ export function rungsOf(model: Model): Rungs {
   const having = (test: Test): number[] => written.filter((slot) => inVariable(slot, test, t).length > 0);
   const [numbers, lists] = [having(numbersAtMost(0, t)), having(listsAtMost(0, t))];
   const { counters, offsets } = countersOf(numbers, model);
+  const copies = listCopies(asWritten(model));
+  const limited = numbers.filter((slot) => !copies.includes(slot));
   const mayFall = hasSubtraction(model);
   const namesOf = (isSought: (body: Block) => boolean): string[] => [
     ...new Set(listSteps(model).flatMap(({ name, body }) => (isSought(body) ? name : []))),
@@ -53,7 +56,7 @@ export function rungsOf(model: Model): Rungs {
   const listRaised = (bounds: Bounds, axis: Axis): string[] => {
     const isSetBy = (counter: Axis): boolean => axis === (listAxes(bounds).includes(counter) ? counter : "numbers");
     const isRaised = (slot: number): boolean => boundOfSlot(bounds, slot) > present(boundOf(bounds, axis));
-    return numbers.filter((slot) => axesOf(slot).some(isSetBy) && isRaised(slot)).map(nameOf);
+    return limited.filter((slot) => axesOf(slot).some(isSetBy) && isRaised(slot)).map(nameOf);
   };
 
   const limitsOf = (bounds: Bounds, own: Builder): readonly Limit[] => {
@@ -87,7 +90,7 @@ export function rungsOf(model: Model): Rungs {
       );
     return [
       ...(bounds.messages === undefined || model.channels.length === 0 ? [] : [ofMessages(bounds.messages)]),
-      ...numbers.flatMap(ofNumbers),
+      ...limited.flatMap(ofNumbers),
       ...(bounds.lists === undefined ? [] : ofLists(bounds.lists)),
     ];
   };

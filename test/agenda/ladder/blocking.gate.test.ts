@@ -70,7 +70,10 @@ describe("a bound that keeps a step from ending inside", () => {
   });
 
   it("is found one rung later if the first would need too many marks", async () => {
-    const idle = Array.from({ length: 45 }, (_, at) => `var x${at}: int = 0  action Keep${at} { x${at} := 0 }`);
+    const idle = Array.from(
+      { length: 45 },
+      (_, at) => `var x${at}: int = 0  action Keep${at} { x${at} := 2 * x${at} }`,
+    );
     const rungs = await climb(`${BUSY}${idle.join("\n")}  action Far { log := [true, true] }`, 3);
     expect(rungs.map(valuesOf)).toEqual(["1 1 1 1", "2 1 1 1", "2 1 1 2"]);
     expect(rungs.map(({ untaken }) => untaken)).toEqual([["Far"], ["Far"], []]);

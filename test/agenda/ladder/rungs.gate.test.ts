@@ -235,8 +235,8 @@ describe("a rung", () => {
   });
 
   it.each([
-    ["round > heard ~> round == heard", "", "No fair run that stays within these bounds for ever breaks Live"],
-    ["round > heard ~> round == heard", "fairness weak: Try", "This says nothing about Live"],
+    ["round > 0 ~> heard > 0", "", "No fair run that stays within these bounds for ever breaks Live"],
+    ["round > 0 ~> heard > 0", "fairness weak: Try", "This says nothing about Live"],
     ["eventually heard == 9", "", "The trace is real"],
   ])("mentions the property `%s` only if a fair run inside tests it: %s", async (formula, fairness, sentence) => {
     const result = await within(`${ROUNDS}property Live: ${formula}\n${fairness}`, { messages: 2, numbers: 2 });

@@ -1,0 +1,52 @@
+import { expect, it } from "vitest";
+import { check } from "../../../src/agenda/check.js";
+import { present } from "../../../src/base/present.js";
+import { listUnmet } from "../../../src/check/expectations.js";
+import type { InternalOptions } from "../../../src/check/options.js";
+import { useSmallBatches } from "../../support/small-batches.js";
+import { modelOf } from "../../support/spec.js";
+
+/* The bounds of a model do not hide a loop that begins inside them, and repeats for ever with rising numbers. */
+
+useSmallBatches();
+
+/** New requests overtake the job for ever, unless it is strongly fair. */
+const starving = (fairness: string, guard = "true") => `spec Starvation
+  var id: int = 0  var urgent: bool = false  var served: bool = false  var level: int = 0  channel noise of bool
+  action Noise { send true to noise }
+  action Hear { receive _ from noise }
+  action Climb { when level < 9  level += 1 }
+  action Request { when not urgent and ${guard}  urgent := true  id += 1 }
+  action Idle { when served  id += 1 }
+  fair action Handle { when urgent  urgent := false }
+  ${fairness} action Job { when not urgent and not served  served := true }
+  property Served: eventually served
+`;
+
+async function test(spec: string, bounds: string, options: InternalOptions = {}) {
+  const model = modelOf(`${spec}model m { bounded ${bounds}  holds Served }`);
+  const result = await check(model, { continue: true, ...options });
+  return { result, unmet: listUnmet(result, present(model.chosen)) };
+}
+
+it.each(["messages 1, numbers 3", "messages 1, numbers 1", "messages 1"])("`bounded %s` shows it", async (bounds) => {
+  const { result, unmet } = await test(starving("fair"), bounds);
+  expect(result.status).toBe("fails");
+  expect(result.claims[1]?.trace?.loop?.rising?.rises).toEqual([{ variables: ["id"], by: 1 }]);
+  expect(unmet).toContainEqual(expect.stringContaining("expected `holds Served`, but it fails"));
+});
+
+it.each([
+  ["fairness ends the loop", starving("strongly fair")],
+  ["the loop only begins outside the bounds", starving("fair", "level == 9")],
+])("a model passes if %s", async (_, spec) => {
+  expect((await test(spec, "messages 1, numbers 3")).unmet).toEqual([]);
+});
+
+it("a model does not pass if the check is stopped after its rung", async () => {
+  const stop = new AbortController();
+  const options = { signal: stop.signal, onRung: () => stop.abort() };
+  const { result, unmet } = await test(starving("fair"), "messages 1, numbers 3", options);
+  expect(result.cut).toEqual({ kind: "interrupted" });
+  expect(unmet).toEqual([expect.stringContaining("expected `holds Served`, but it is undecided")]);
+});
