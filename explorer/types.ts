@@ -31,6 +31,8 @@ export interface SpecInput {
   readonly pluscal?: "algorithm" | "file" | undefined;
   /** True if the states are those of the algorithm, in a module whose differing translation is checked too. */
   readonly isRenewed?: boolean | undefined;
+  /** Those of the model's several values that the states have. A check covers the others too. */
+  readonly shownValues?: Readonly<Record<string, string>> | undefined;
   /** The data files and variables that the command has read for a TLA+ module. */
   readonly data?: SpecData | undefined;
   /** The data that the sender of a link or a page has left out. */

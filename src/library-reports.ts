@@ -1,6 +1,7 @@
 import type { Diagnostic } from "./base/diagnostic.js";
 import { refuseUnknownOptions, type WarningOptions, warnNoEffect } from "./base/option-warnings.js";
 import type { Source } from "./base/source.js";
+import { recall } from "./check/decide/recall.js";
 import type { Outline } from "./engine/outline.js";
 import type { Remark } from "./engine/remark.js";
 import type { CheckResult, Trace } from "./engine/result.js";
@@ -118,7 +119,7 @@ export function formatReport(result: CheckResult | SimulationResult, options: Fo
     if ("runs" in result) {
       const format = formatOf(options, simulationFormats);
       if (isFigureFormat(format)) return formatAsFigure(figureOf(result), format, options);
-      return formatSimulationResult(result, format, display);
+      return formatSimulationResult(recall(result), format, display);
     }
     const format = formatOf(options, reportFormats);
     if (isFigureFormat(format)) return formatAsFigure(figureOf(result), format, options);
@@ -126,7 +127,12 @@ export function formatReport(result: CheckResult | SimulationResult, options: Fo
       model && isOfKind(format, "result")
         ? adviseOnSize(result, model, { isBrief: format === "text" && !display.full })
         : [];
-    const report = formatResult(result, source, format, { ...display, why, ...selectionOf(model, claims), advice });
+    const report = formatResult(recall(result), source, format, {
+      ...display,
+      why,
+      ...selectionOf(model, claims),
+      advice,
+    });
     if (report === undefined) throw new RangeError("the result has no trace");
     return format === "text" ? report + advice.map((line) => `${line}\n`).join("") : report;
   });

@@ -1,5 +1,8 @@
 import { check as checkModel } from "./agenda/check.js";
 import { refuseUnknownOptions, type WarningOptions, warnNoEffect } from "./base/option-warnings.js";
+import { CHECKS } from "./check/decide/checks.js";
+import { decide } from "./check/decide/decide.js";
+import { SIMULATIONS } from "./check/decide/simulations.js";
 import type { CheckOptions } from "./check/options.js";
 import type { SimulateOptions } from "./check/simulation/simulate.js";
 import { simulateWithHangs } from "./check/simulation/simulate-hangs.js";
@@ -75,6 +78,7 @@ export function compile(text: string, options: CompileOptions & WarningOptions =
 /**
  * Visits every reachable state of a model in breadth-first order, and decides its claims.
  *
+ * @throws CallError E0769 if a constant has several values
  * @throws RangeError if `options.claims` names a claim that the spec does not have
  * @throws Unsupported if `options.engine` is `generated` and does not support the spec
  */
@@ -82,7 +86,8 @@ export async function check(model: Outline, options: CheckOptions & WarningOptio
   vetOptions(options, CHECK);
   if (options.hunt && options.threads)
     warnNoEffect(options, "threads", "only `checkFile` of everystep/node hunts with several workers");
-  return checkModel(model, options).then(toListedCheck);
+  const { result } = await decide({ model }, CHECKS, { run: (each) => checkModel(each, options) });
+  return toListedCheck(result);
 }
 
 /** Takes random steps, and checks invariants, step invariants, deadlock and properties on the way. */
@@ -91,7 +96,8 @@ export async function simulate(
   options: SimulateOptions & WarningOptions = {},
 ): Promise<SimulationResult> {
   vetOptions(options, SIMULATE);
-  return simulateWithHangs(model, options).then(withListedRemarks);
+  const { result } = await decide({ model }, SIMULATIONS, { run: (each) => simulateWithHangs(each, options) });
+  return withListedRemarks(result);
 }
 
 /** Returns the reachable states of a model and the steps between them, or their projection by some expressions. */

@@ -1,3 +1,4 @@
+import type { Decided } from "../../src/check/decide/decision.js";
 import { explainNoInitialState } from "../../src/prove/report/initial-states.js";
 import { listBasis } from "../../src/prove/report/scope.js";
 import { formatScope, formatSize } from "../../src/prove/report/verdicts.js";
@@ -27,9 +28,11 @@ export function subjectOf({ pluscal = [] }: ProofTable): string {
 }
 
 /** Returns undefined while the table has no verdict. */
-export function headlineOf(table: ProofTable, isLemma: IsLemma): Headline | undefined {
+export function headlineOf(table: Decided<ProofTable>, isLemma: IsLemma): Headline | undefined {
   const headline = verdictOf(table, isLemma);
-  const versions = (table.pluscal ?? []).flatMap(({ checked, translation, file }) => {
+  const versions = (table.pluscal ?? []).flatMap(({ checked, translation, file, verdicts }) => {
+    if (table.status === "proved" && verdicts)
+      return `The algorithm in ${file} and its translation differ, and both are proved.`;
     if (checked === "file") return `The table is about the TLA+ in ${file}, which may differ from its algorithm.`;
     return translation === "missing" ? [] : `The table is about the algorithm in ${file}, not its translation.`;
   });
@@ -74,9 +77,9 @@ function verdictOf(table: ProofTable, isLemma: IsLemma): Headline | undefined {
       text: "Type what must always be true in the field below.",
     };
   const { basis } = table;
-  // `prove` demands both versions, unless the translation is missing or outdated.
+  // `--pluscal` can choose one version.
   const isPartial = table.pluscal?.some(
-    ({ checked, translation }) => checked === "file" || translation === "different",
+    ({ checked, translation, verdicts }) => !verdicts && (checked === "file" || translation === "different"),
   );
   const proved = isPartial ? `Only the ${subjectOf(table)} is proved` : "Proved";
   const where = basis ? `in every behaviour of ${basis.specification}` : "for ever";

@@ -1,4 +1,5 @@
 import { signal } from "@preact/signals";
+import type { Decided } from "../../src/check/decide/decision.js";
 import { describeSearch } from "../../src/prove/report/verdicts.js";
 import type { ProofProgress } from "../../src/prove/result.js";
 import { type CellName, claimRowsOf, type Hint, type ProofTable } from "../../src/prove/table/result.js";
@@ -18,7 +19,7 @@ export class ProofJob {
   readonly invariants = signal<Invariants | undefined>(undefined);
   /** The constants that a proof can vary. */
   readonly variable = signal<readonly string[] | undefined>(undefined);
-  readonly table = signal<ProofTable | undefined>(undefined);
+  readonly table = signal<Decided<ProofTable> | undefined>(undefined);
   readonly failure = signal<NoTable | undefined>(undefined);
   readonly task = signal<"table" | "hint" | "proof" | undefined>("table");
   readonly activity = signal<string | undefined>(undefined);
@@ -61,7 +62,7 @@ export class ProofJob {
       this.preferred = preferred;
       this.every = this.every.filter((name) => invariants.words.includes(name) || variable.includes(name));
       this.variable.value = [...new Set([...variable, ...this.every])];
-      const onProgress = (table: ProofTable): void => {
+      const onProgress = (table: Decided<ProofTable>): void => {
         this.table.value = table;
         this.activity.value = table.activity;
       };
@@ -128,7 +129,7 @@ export class ProofJob {
   }
 
   /** Shows no lemma. Any other task ends it. */
-  async #settle(table: ProofTable, signal: AbortSignal): Promise<void> {
+  async #settle(table: Decided<ProofTable>, signal: AbortSignal): Promise<void> {
     const size = unsettledSize(table);
     // The size of a set is no constant that a request can fix.
     if (size === undefined || Object.keys(size).some((name) => !this.every.includes(name))) return;

@@ -14,7 +14,7 @@ export function unsettledSize({ status, rows }: ProofTable): Size | undefined {
 }
 
 /** Adds the runs by which the prover refutes claims or lines. Returns undefined if the table has them all. */
-export function withNewRuns(table: ProofTable, { claims, errors }: ProofResult): ProofTable | undefined {
+export function withNewRuns<T extends ProofTable>(table: T, { claims, errors }: ProofResult): T | undefined {
   const rows = table.rows.map((row): TableRow => {
     const claim = claims.find(({ name }) => name === (row.line?.claim ?? row.name));
     if (row.line === undefined) {
@@ -34,7 +34,7 @@ function isViolation(verdict: ProofVerdict | undefined): boolean {
 }
 
 /** Records that all rows are proved at a size. No reachable state there has a step that breaks one. */
-export function settledAt(size: Size, table: ProofTable): ProofTable {
+export function settledAt<T extends ProofTable>(size: Size, table: T): T {
   const rows = table.rows.map((row) => ({
     ...row,
     cells: row.cells.map((cell) =>

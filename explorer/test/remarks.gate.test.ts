@@ -3,6 +3,7 @@ import { check } from "../../src/agenda/check.js";
 import { withRemarks } from "../../src/engine/remark.js";
 import type { ProofTable } from "../../src/prove/table/result.js";
 import { inventRemark, STRICT_STATUSES } from "../../test/support/invented-remarks.js";
+import { forAnyResult } from "../../test/support/reports.js";
 import { headlineOf } from "../proof/headline.js";
 import { checkSpec } from "../worker/check.js";
 import { modelOf } from "../worker/compile.js";
@@ -37,7 +38,7 @@ it.each(levels)("a proof table shows an unknown remark of the level %s", (level)
     smallSearch: { constants: [], states: 2, remarks: [remark] },
     remarks: [],
   };
-  expect(headlineOf(table, () => false)).toMatchObject({
+  expect(forAnyResult(headlineOf)(table, () => false)).toMatchObject({
     tone: isWarning(level) ? "warn" : "good",
     text: expect.stringContaining(remark.message),
   });

@@ -3,9 +3,11 @@ import type { DeclaredComparison } from "../../src/base/claims.js";
 import type { Renewed } from "../../src/base/pluscal.js";
 import type { Source } from "../../src/base/source.js";
 import { locateDiagnostic } from "../../src/base/sources/locate.js";
+import type { Combination } from "../../src/engine/language/combinations.js";
 import { languageOfFile } from "../../src/engine/language.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { Stepper } from "../../src/explore/stepper.js";
+import { isSameDatum } from "../../src/report/plain-data.js";
 import { formatDatum, useLanguage } from "../../src/report/values.js";
 import { declaredRuns } from "../../src/steps/syntax/declared-runs.js";
 import { isTla, mayPropose, withProposal } from "../spec-texts.js";
@@ -34,6 +36,7 @@ async function entryOf(spec: SpecInput): Promise<{ readonly compilation: Compila
     spec.checksDeadlock,
     spec.data,
     spec.isRenewed === true,
+    spec.shownValues,
   ]);
   const entry = cache.get(key) ?? { compilation: await compileAnew(spec) };
   useLanguage(languageOfFile(spec.file));
@@ -42,7 +45,19 @@ async function entryOf(spec: SpecInput): Promise<{ readonly compilation: Compila
   return entry;
 }
 
+/** After an edit, the model may lack the values that were shown. */
 async function compileAnew(spec: SpecInput): Promise<Compilation> {
+  const first = await compileValues(spec);
+  const { combinations } = first;
+  const values = combinations?.find((each) => isSameDatum(each, spec.shownValues));
+  if (combinations === undefined || values === undefined) return first;
+  const shown = await compileValues(spec, values);
+  return shown.model === undefined ? first : { ...shown, combinations };
+}
+
+/** Compiles one combination of a model with several values. Without one, that is its default. */
+export async function compileValues(given: SpecInput, values?: Combination): Promise<Compilation> {
+  const spec = { ...given, constants: { ...given.constants, ...values } };
   if (isTla(spec)) return (await import("./tla.js")).compileModule(spec);
   const { file: name, model, constants, checksDeadlock } = spec;
   return compile(spec.text, { name, model, constants, checksDeadlock, read: await readerFor(spec) });
@@ -101,7 +116,7 @@ export interface Settings {
   readonly constants: readonly { readonly name: string; readonly value: string }[];
   /** Errors in the constants that were typed in. */
   readonly errors: readonly string[];
-  /** Present if the model has `N in …`. The page checks one of them at a time. */
+  /** Present if the model has `N in …`. The page shows the states of one of them. */
   readonly combinations?: Compilation["combinations"] | undefined;
   /** The names of the runs of the model. */
   readonly runs?: readonly string[];
@@ -117,7 +132,7 @@ export async function modelOfRun({ spec, name }: { readonly spec: SpecInput; rea
 
 export async function readSettings(spec: SpecInput): Promise<Settings> {
   // A value that is typed in replaces the set of the model.
-  const { combinations } = await compileSpec(isTla(spec) ? spec : { ...spec, constants: {} });
+  const { combinations } = await compileSpec({ ...spec, constants: {} });
   const { models, model, diagnostics, source } = await compileSpec(spec);
   if (model !== undefined) {
     const { about, runs } = await stepperOf(spec);

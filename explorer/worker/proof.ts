@@ -1,6 +1,13 @@
 /* Runs the prover. Z3 blocks its thread, so proof-supervisor.ts makes these calls in a worker of their own. */
 
+import { CallError } from "../../src/base/call-error.js";
+import { present } from "../../src/base/present.js";
 import { Source } from "../../src/base/source.js";
+import { decide, type Visit } from "../../src/check/decide/decide.js";
+import type { Decided } from "../../src/check/decide/decision.js";
+import type { Joining, Result, Way } from "../../src/check/decide/way.js";
+import type { Outline } from "../../src/engine/outline.js";
+import type { Gap } from "../../src/engine/remarks/gap.js";
 import type { ProverOptions } from "../../src/prove/options.js";
 import { type ProofInput, ProofRefused } from "../../src/prove/problem.js";
 import { prove } from "../../src/prove/prove.js";
@@ -9,11 +16,13 @@ import type { Solver } from "../../src/prove/solver/session.js";
 import { hint } from "../../src/prove/table/hint.js";
 import { proofTable } from "../../src/prove/table/proof-table.js";
 import type { HintOptions, ProofTable, TableOptions } from "../../src/prove/table/result.js";
+import type { TlaModel } from "../../src/prove/tla/lemmas/written.js";
+import { PROOFS, TABLES } from "../../src/prove/ways.js";
 import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import type { Context } from "./calls.js";
 import type { SpecError } from "./check.js";
-import { specError } from "./compile.js";
+import { type Compilation, compileSpec, specError } from "./compile.js";
 import type { NoSolver } from "./no-solver.js";
 import { proofInputOf } from "./proof-input.js";
 import { type Download, loadSolver } from "./solver.js";
@@ -21,8 +30,8 @@ import { type Download, loadSolver } from "./solver.js";
 /** The time limit counts from when Z3 has loaded. */
 export type ProofRequest<Options = ProverOptions> = { readonly spec: SpecInput } & Omit<Options, "onProgress">;
 
-export type ProverAnswer<Result> =
-  | { readonly kind: "result"; readonly result: Result }
+export type ProverAnswer<R> =
+  | { readonly kind: "result"; readonly result: R }
   | { readonly kind: "refused"; readonly errors: readonly SpecError[] }
   | NoSolver;
 
@@ -32,35 +41,102 @@ export async function startSolver(module: WebAssembly.Module | undefined, { prog
 }
 
 export function proveSpec({ spec, ...options }: ProofRequest, { progress }: Context<ProofProgress>) {
-  return answer(spec, { ...options, onProgress: progress }, prove, (tla) => tla.proveRows);
+  return answer(spec, (solver) =>
+    decideProof(spec, PROOFS, options, (model, isShown) => {
+      const own = { ...options, onProgress: isShown ? progress : undefined };
+      return runOn(spec, model, solver, own, prove, (tla) => tla.proveRows);
+    }),
+  );
 }
 
-export function fillTable({ spec, ...options }: ProofRequest<TableOptions>, { progress }: Context<ProofTable>) {
-  return answer(spec, { ...options, onProgress: progress }, proofTable, (tla) => tla.tlaTable);
+export function fillTable(
+  { spec, ...options }: ProofRequest<TableOptions>,
+  { progress }: Context<Decided<ProofTable>>,
+) {
+  return answer(spec, (solver) =>
+    decideProof(spec, TABLES, options, (model, isShown, conclude) => {
+      const own = { ...options, onProgress: (table: ProofTable) => isShown && progress(conclude(table).result) };
+      return runOn(spec, model, solver, own, proofTable, (tla) => tla.tlaTable);
+    }),
+  );
 }
 
 export function findHint({ spec, ...options }: ProofRequest<HintOptions>, { progress }: Context<string>) {
-  return answer(spec, { ...options, onProgress: progress }, hint, (tla) => tla.tlaHint);
+  return answer(spec, async (solver) => {
+    const model = present((await compileOrRefuse(spec)).model);
+    return runOn(spec, model, solver, { ...options, onProgress: progress }, hint, (tla) => tla.tlaHint);
+  });
 }
 
-type Tla = typeof import("./proof-tla.js");
-type Run<Input, Options, Result> = (input: Input, solver: Solver, options: Options) => Promise<Result>;
+const OTHER_VERSION: Gap = {
+  code: "other version not proved",
+  reason: "the algorithm and its translation differ, and only the one that is shown has this proof",
+  repair: "Translate the algorithm again.",
+};
 
-async function answer<Options, Result>(
+/** Both versions of PlusCal need a proof, but the result has the states of the one that the page shows. */
+async function decideProof<R extends Result>(
   spec: SpecInput,
+  way: Way<R>,
+  { every = [] }: Pick<ProverOptions, "every">,
+  run: (model: Outline, isShown: boolean, conclude: Visit<Compilation, R>["conclude"]) => Promise<R>,
+): Promise<Decided<R>> {
+  const compiled = await compileOrRefuse({ ...spec, isRenewed: false });
+  const showsAlgorithm = spec.isRenewed === true;
+  const join = (worse: R, other: R, { isRenewed }: Joining): R => {
+    if (isRenewed === showsAlgorithm) return worse;
+    return way.withhold(other, way.statusOf(worse) === way.statusOf(other) ? [] : [OTHER_VERSION]);
+  };
+  const versions = { mayGoOn: () => true, listErrors: () => [], join };
+  const { result } = await decide(
+    compiled,
+    { ...way, versions },
+    {
+      varying: [every].flat(),
+      run: (model, { hasOtherVersion, ofFile, conclude }) =>
+        run(model, !hasOtherVersion || (ofFile !== undefined) === showsAlgorithm, conclude),
+    },
+  );
+  return result;
+}
+
+async function compileOrRefuse(spec: SpecInput): Promise<Compilation> {
+  const compiled = await compileSpec(spec);
+  const { model, diagnostics, source } = compiled;
+  if (model === undefined) throw new ProofRefused(diagnostics.map((each) => ({ source, ...each })));
+  return compiled;
+}
+
+type Tla = typeof import("../../src/prove/tla/table/tla-table.js");
+type Run<Input, Options, R> = (input: Input, solver: Solver, options: Options) => Promise<R>;
+
+async function runOn<Options, R>(
+  spec: SpecInput,
+  model: Outline,
+  solver: Solver,
   options: Options,
-  forSteps: Run<ProofInput, Options, Result>,
-  forTla: (tla: Tla) => Run<Awaited<ReturnType<Tla["inputOf"]>>, Options, Result>,
-): Promise<ProverAnswer<Result>> {
+  forSteps: Run<ProofInput, Options, R>,
+  forTla: (tla: Tla) => Run<TlaModel["spec"]["input"], Options, R>,
+): Promise<R> {
+  if (!isTla(spec)) return forSteps(await proofInputOf(spec), solver, options);
+  // A proof of a `.steps` spec never loads this.
+  const tla = await import("../../src/prove/tla/table/tla-table.js");
+  return forTla(tla)((model as TlaModel).spec.input, solver, options);
+}
+
+const SEVERAL_VALUES = "Prove it for every value, or choose one value in the menu below the verdict of the check.";
+
+async function answer<R>(spec: SpecInput, run: (solver: Solver) => Promise<R>): Promise<ProverAnswer<R>> {
   const loaded = await loadSolver();
   if (loaded.kind === "no solver") return loaded;
   try {
-    const tla = isTla(spec) && (await import("./proof-tla.js"));
-    const result = tla
-      ? await forTla(tla)(await tla.inputOf(spec), loaded.solver, options)
-      : await forSteps(await proofInputOf(spec), loaded.solver, options);
-    return { kind: "result", result };
+    return { kind: "result", result: await run(loaded.solver) };
   } catch (error) {
+    if (error instanceof CallError && error.diagnostic.code === "E0769")
+      return {
+        kind: "refused",
+        errors: [{ message: `${error.diagnostic.message}. ${SEVERAL_VALUES}`, line: undefined }],
+      };
     if (!(error instanceof ProofRefused)) throw error;
     const own = new Source(spec.file, spec.text);
     const errors = error.diagnostics.map((each) =>

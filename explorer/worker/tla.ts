@@ -27,7 +27,9 @@ export async function compileModule(spec: SpecInput): Promise<Compilation> {
     causeOf(each) === "missing module" ? { ...each, hint: `${OPEN_TOGETHER}; in a terminal, ${each.hint}` } : each,
   );
   const configs = configsOf(spec);
-  return { model, diagnostics, source, renewed, models: configs.length > 1 ? configs : [] };
+  const { combinations, assumption, isAssumptionFalse } = compiled;
+  const several = { ...(combinations && { combinations }), excludedBy: isAssumptionFalse ? assumption : undefined };
+  return { model, diagnostics, source, renewed, ...several, models: configs.length > 1 ? configs : [] };
 }
 
 /** Returns the data of a module without the variables that it does not read. */

@@ -182,7 +182,7 @@ function compareReplay({ run, model }: Origin, stepper: Stepper<Outline>, origin
   return {
     runs,
     second: { trace: stepper.trace(start, steps), model: stepper.model, claim: isViolated ? claim.name : undefined },
-    status: runs.tone === "bad" ? status.fails : runs.tone === "caution" ? status.incomplete : status.holds,
+    status: runs.tone === "bad" ? status.fails : runs.tone === "caution" ? status.incomplete : status.done,
   };
 }
 
@@ -208,6 +208,6 @@ async function compareViews(
     runs: describeIndistinguishable(run, stepper, result, question),
     second:
       result.kind === "found" ? { trace: stepper.trace(result.start, result.steps), model: stepper.model } : undefined,
-    status: { found: status.holds, none: status.fails, undecided: status.incomplete }[result.kind],
+    status: { found: status.done, none: status.fails, undecided: status.incomplete }[result.kind],
   };
 }

@@ -1,18 +1,20 @@
 import { createReadStream } from "node:fs";
 import { isByEvents } from "../base/bounds.js";
 import { requireWholeSteps } from "../base/whole-steps.js";
-import { checkLog, type LogResult } from "../conformance/check-log.js";
-import { checkProgram, type ProgramOptions, type ProgramResult } from "../conformance/check-program.js";
+import { decide } from "../check/decide/decide.js";
+import { checkLog } from "../conformance/check-log.js";
+import { checkProgram, type ProgramOptions } from "../conformance/check-program.js";
 import { formatDriverTypes, writeTypes } from "../conformance/driver-types.js";
 import { type PathOptions, writePaths } from "../conformance/itf-paths.js";
 import type { MatchOptions } from "../conformance/log-matcher.js";
+import { type Conformance, wayOfTests } from "../conformance/verdict.js";
 import type { Outline } from "../engine/outline.js";
 import { compileAnyFile, type FileCompilation, inputsOf, refuseTla, type SpecOptions } from "../node/compile-file.js";
 import { isIdleVariable } from "../node/data-variables.js";
 import { errorCode, unreadable } from "../node/errors.js";
 import { readError } from "../node/files.js";
 import { onPrint, printDiagnostics } from "./compile-file.js";
-import { type ExitStatus, status } from "./exit-status.js";
+import { type ExitStatus, exitStatusOf, status } from "./exit-status.js";
 import { acceptSignal, endBySignal, SAME_PRESS_MS, SIGNALS } from "./supervisor/signals.js";
 import { writeError, writeOut } from "./terminal.js";
 
@@ -25,11 +27,17 @@ interface ConformCommand extends SpecOptions, MatchOptions {
 const BY_EVENTS =
   "A test of a program ignores `bounded events`, `late` and `deliveries`. An endless model needs a `constraint`.\n";
 
-/** Prints errors, and warnings about `--env`. The others are about a check, for example that the spec has no claims. */
+/** Prints errors, and warnings about `--env` and misread input. The others are about a check. */
 async function load(path: string, options: SpecOptions, format = "text"): Promise<FileCompilation<Outline>> {
   const compilation = await compileAnyFile(path, { ...options, onPrint });
   const { model, diagnostics, source } = compilation;
-  printDiagnostics({ diagnostics: model ? diagnostics.filter(isIdleVariable) : diagnostics, source }, format);
+  printDiagnostics(
+    {
+      diagnostics: model ? diagnostics.filter((each) => each.misreading ?? isIdleVariable(each)) : diagnostics,
+      source,
+    },
+    format,
+  );
   if (model !== undefined) requireWholeSteps(model, "a test of a program");
   return compilation;
 }
@@ -48,7 +56,7 @@ export async function runProgram(
     watchSignals(stop, kill);
     process.off("SIGHUP", onHangUp);
   };
-  return conclude(await checkProgram(model, { ...command, onBegin }), command.format);
+  return conclude(model, () => checkProgram(model, { ...command, onBegin }), command.format);
 }
 
 /** The first signal stops the test. A second one, or SIGQUIT, ends the program and this process at once. */
@@ -71,12 +79,14 @@ export async function runConform(path: string, command: ConformCommand): Promise
   const { model } = await load(path, command, format);
   if (model === undefined) return status.wrong;
   const name = log === "-" ? "standard input" : log;
-  return conclude(await checkLog(model, { name, chunks: chunksOf(log), ignore }, command), format);
+  return conclude(model, () => checkLog(model, { name, chunks: chunksOf(log), ignore }, command), format);
 }
 
-function conclude(result: LogResult | ProgramResult, format: ConformCommand["format"]): ExitStatus {
+async function conclude(model: Outline, run: () => Promise<Conformance>, format: string): Promise<ExitStatus> {
+  const decision = await decide({ model }, wayOfTests(), { run });
+  const { result } = decision;
   writeOut(format === "json" ? `${JSON.stringify(result, undefined, 2)}\n` : result.report);
-  return { matches: status.holds, fails: status.fails, undecided: status.incomplete }[result.status];
+  return exitStatusOf(decision);
 }
 
 async function* chunksOf(path: string): AsyncGenerator<Uint8Array> {
@@ -95,7 +105,7 @@ export async function runPaths(
   if (compilation.model === undefined) return status.wrong;
   const { report } = writePaths(compilation.model, path, command.out, { ...command, inputs: inputsOf(compilation) });
   writeOut(`${report}\n`);
-  return status.holds;
+  return status.done;
 }
 
 export async function runTypes(path: string, command: SpecOptions & { readonly out?: string }): Promise<ExitStatus> {
@@ -105,5 +115,5 @@ export async function runTypes(path: string, command: SpecOptions & { readonly o
   if (model === undefined) return status.wrong;
   if (out === undefined) writeOut(formatDriverTypes(model));
   else writeTypes(model, out);
-  return status.holds;
+  return status.done;
 }

@@ -14,12 +14,12 @@ export function runExplain(code: string | undefined): ExitStatus {
     .sort();
   if (code === undefined) {
     writeOut(codes.map((each) => `${titleOf(readPage(each), each)}\n`).join(""));
-    return status.holds;
+    return status.done;
   }
   const wanted = code.toUpperCase();
   if (!codes.includes(wanted)) throw unknownCode(code, codes);
   writeOut(readPage(wanted));
-  return status.holds;
+  return status.done;
 }
 
 function readPage(code: string): string {

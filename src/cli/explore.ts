@@ -47,7 +47,7 @@ export async function runExplore(path: string | undefined, command: ExploreComma
     await showUntilStopped(new URL("/", server.address).href, command, "This is the front page, with the manual.");
     server.close();
   } else await exploreFile(path, command);
-  return status.holds;
+  return status.done;
 }
 
 async function exploreFile(path: string, command: ExploreCommand): Promise<void> {

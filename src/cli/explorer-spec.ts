@@ -5,13 +5,7 @@ import { type Read, ReadLog, type StoredFile } from "../base/sources/read-log.js
 import type { SpecData } from "../base/spec-data.js";
 import type { Outline } from "../engine/outline.js";
 import { attempt } from "../node/attempt.js";
-import {
-  compileAnyFile,
-  type FileCompilation,
-  filesOf,
-  refuseTlaOptions,
-  type SpecOptions,
-} from "../node/compile-file.js";
+import { type FileCompilation, filesOf, refuseTlaOptions, type SpecOptions } from "../node/compile-file.js";
 import { isIdleVariable } from "../node/data-variables.js";
 import { createFileReader, readSpec } from "../node/files.js";
 import { withoutUnreadVariables } from "../node/unread-variables.js";
@@ -163,7 +157,9 @@ export class FollowedModule {
       this.#texts.set(path, text);
       return text;
     };
-    this.#compiling = compileAnyFile(this.path, { ...this.options, mayLackConfig: true }, read);
+    this.#compiling = import("../node/tla-files.js").then(({ compileTlaFile }) =>
+      compileTlaFile(this.path, { ...this.options, mayLackConfig: true }, read),
+    );
     const compilation = await this.#compiling;
     this.#stamps = (compilation.dataPaths ?? []).map((path) => [path, stampOf(path)]);
     // The page has neither the options nor the disk, so it cannot find these.

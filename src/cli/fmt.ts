@@ -28,7 +28,7 @@ export function runFmt(paths: readonly string[], { check = false }): ExitStatus 
   if (skipped.length > 0)
     writeOut(`\`fmt\` does not follow \`include\`, so name these parts or their folder too:\n${skipped.join("")}`);
   if (files.includes("invalid")) return status.wrong;
-  return check && changed > 0 ? status.fails : status.holds;
+  return check && changed > 0 ? status.fails : status.done;
 }
 
 /** Returns the existing files among `others` that are none of `files`, each once. */

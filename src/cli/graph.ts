@@ -61,7 +61,7 @@ export async function runGraph(path: string, command: GraphCommand): Promise<Exi
     const excess = format === "mermaid" ? excessForMermaid(graph, text) : undefined;
     if (excess !== undefined)
       writeError(`warning: ${excess}\nhint: group states with \`--by\`, or use \`--format svg\`\n`);
-    return status.holds;
+    return status.done;
   } finally {
     threads.end();
     interrupt.release();

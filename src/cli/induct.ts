@@ -1,6 +1,10 @@
+import { present } from "../base/present.js";
 import { requireWholeSteps } from "../base/whole-steps.js";
+import { CHECKS } from "../check/decide/checks.js";
+import { decide } from "../check/decide/decide.js";
 import { isGranted } from "../check/outcome/grant-holds.js";
 import { isStateInvariant } from "../engine/outline.js";
+import type { CheckResult, Status } from "../engine/result.js";
 import type { InductionProgress } from "../index.js";
 import { checkWithin } from "../node/check-within.js";
 import { refuseTla, type SpecOptions } from "../node/compile-file.js";
@@ -9,7 +13,7 @@ import { formatJson } from "../report/formats/json.js";
 import { formatInduction } from "../report/induction.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { loadFile } from "./compile-file.js";
-import { type ExitStatus, status } from "./exit-status.js";
+import { type ExitStatus, exitStatusOf, status } from "./exit-status.js";
 import { InductionLine } from "./progress.js";
 import { Interrupt } from "./supervisor/interrupt.js";
 import { supervisor } from "./supervisor/supervision.js";
@@ -46,14 +50,20 @@ export async function runInduct(path: string, command: InductCommand): Promise<E
   const line = command.progress || process.stderr.isTTY ? new InductionLine(command.claim) : undefined;
   const induct = { samples, seed, onProgress: (now: InductionProgress): void => line?.show(now) };
   const settings = { claims: [command.claim], continue: true, induct, ...options };
-  const result = await checkWithin(model, { ...settings, supervisor }, { workers });
+  const claimIn = ({ claims }: CheckResult) =>
+    present(claims.find(({ kind, name }) => kind !== "deadlock" && name === command.claim));
+  // The search of the reachable states may be cut off, and decides nothing.
+  const statusOf = (found: CheckResult): Status => {
+    if (claimIn(found).status === "fails" || found.faults.length > 0) return "fails";
+    return isGranted(claimIn(found)) ? "holds" : "incomplete";
+  };
+  const run = () => checkWithin(model, { ...settings, supervisor }, { workers });
+  const decision = await decide({ model }, { ...CHECKS, statusOf }, { run });
+  const { result } = decision;
   line?.clear();
   interrupt.release();
-  const claim = result.claims.find(({ kind, name }) => kind !== "deadlock" && name === command.claim);
-  if (claim === undefined) throw new Error("internal error: the claim has no result");
   const shown = { ...command, style: styleFor(process.stdout), source: model.source, receivers: model.allReceivers };
   if (command.format === "json") writeOut(formatJson(result, model.source, undefined, diagnostics));
-  else writeOut(formatInduction(result, claim, shown));
-  if (claim.status === "fails" || result.faults.length > 0) return status.fails;
-  return isGranted(claim) ? status.holds : status.incomplete;
+  else writeOut(formatInduction(result, claimIn(result), shown));
+  return exitStatusOf(decision);
 }

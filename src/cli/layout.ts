@@ -16,5 +16,5 @@ export function runLayout(path: string, command: SpecOptions): ExitStatus {
   } catch (error) {
     throw unsupported(error, model.source);
   }
-  return status.holds;
+  return status.done;
 }

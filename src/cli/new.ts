@@ -16,7 +16,7 @@ export function runNew(name: string): ExitStatus {
   if (existsSync(path)) throw fileExists(path);
   writeOutput(path, text);
   writeOut(`Wrote ${sanitize(path)}. Check it with: everystep check ${sanitize(path)}\n`);
-  return status.holds;
+  return status.done;
 }
 
 /** Returns the text of a first spec. It holds, has no findings, and contains every kind of declaration. */

@@ -1,4 +1,7 @@
+import { present } from "../base/present.js";
 import { startClock } from "../check/clock.js";
+import { decide } from "../check/decide/decide.js";
+import { SIMULATIONS } from "../check/decide/simulations.js";
 import { simulateWithHangs } from "../check/simulation/simulate-hangs.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
 import { languageOf } from "../languages.js";
@@ -19,7 +22,7 @@ import {
 import { figureOf } from "../report/titled-traces.js";
 import type { TraceDisplay } from "../report/trace.js";
 import { limitAssumptions, loadFile } from "./compile-file.js";
-import { type ExitStatus, status } from "./exit-status.js";
+import { type ExitStatus, exitStatusOf, status } from "./exit-status.js";
 import { acceptColumns, type ColumnOptions, columnsForText, printFigure } from "./figures.js";
 import { onSlowdown } from "./progress.js";
 import { Interrupt } from "./supervisor/interrupt.js";
@@ -41,9 +44,16 @@ export interface SimulateCommand extends SpecOptions, TraceDisplay, ColumnOption
   readonly engine: EngineName | undefined;
 }
 
+/** The failure that a terminated thread has found. */
+interface Untraced {
+  readonly found: SimulationResult;
+  /** Present if it is in an algorithm. */
+  readonly ofFile: SimulationResult | undefined;
+}
+
 export async function runSimulate(path: string, command: SimulateCommand): Promise<ExitStatus> {
   const ended = termination();
-  const untraced = ended?.tested[0] as SimulationResult | undefined;
+  const untraced = ended?.tested[0] as Untraced | undefined;
   if (ended !== undefined && untraced === undefined) {
     const reason = ended.cut === "memory" ? "ran out of memory" : "was stopped in the middle of an evaluation";
     process.stderr.write(`The simulation ${reason}, so there is no result.\n`);
@@ -54,28 +64,38 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
   const seed = command.seed ?? drawSeed();
   const mix = command.mix ?? command.seed === undefined;
   limitAssumptions(path, seconds);
-  const { model, diagnostics } = await loadFile(path, { ...command, claims, simulationSeed: seed }, format);
-  if (model === undefined || !acceptColumns(model, command)) return status.wrong;
-  refuseUnknownClaims(model, claims ?? []);
+  const compiled = await loadFile(path, { ...command, claims, simulationSeed: seed }, format);
+  const { model: written, diagnostics } = compiled;
+  if (written === undefined || !acceptColumns(written, command)) return status.wrong;
+  refuseUnknownClaims(written, claims ?? []);
   const interrupt = new Interrupt();
   const resources = { workers: affordableWorkers(command.workers), threads: new NodeThreads() };
   const isUnspecified = command.seed === undefined && command.mix === undefined;
-  const calm = command.calm ?? (isUnspecified && languageOf(model).bounding?.hasChannels(model));
-  const options = { seed, mix, calm, runs, steps, engine, claims, seconds, signal: interrupt.signal, ...resources };
+  const calm = command.calm ?? (isUnspecified && languageOf(written).bounding?.hasChannels(written));
+  const options = { seed, mix, calm, runs, steps, engine, claims, signal: interrupt.signal, ...resources };
   if (untraced === undefined) send({ kind: "begun", seconds, isResumed: false });
   const clock = startClock({ seconds });
-  const onFailure = (found: SimulationResult): void => {
-    send({ kind: "tested", outcome: found });
-    sendFailures(found, clock.secondsLeft());
-  };
   const onNoClaim = (names: readonly string[]) => writeError(`${formatNoClaim(names, styleFor(process.stderr))}\n`);
   const isEachShown = format === "text" && runs !== undefined;
   const described = format === "json" ? "all" : isEachShown ? "each" : "report";
-  const result =
-    untraced ??
-    (await simulateWithHangs(model, { ...options, described, onSlowdown, onFailure, onNoClaim }).catch((error) => {
-      throw unsupported(error, model.source);
-    }));
+  const decision = await decide(compiled, SIMULATIONS, {
+    seconds,
+    async run(each, { ofFile, hasOtherVersion, seconds: left }) {
+      if (untraced !== undefined)
+        return ofFile ? untraced.ofFile && untraced.found : (untraced.ofFile ?? untraced.found);
+      const onFailure = (found: SimulationResult): void => {
+        send({ kind: "tested", outcome: { found, ofFile } satisfies Untraced });
+        sendFailures(found, clock.secondsLeft());
+      };
+      // Runs use up any time, so a translation leaves half of it to its algorithm.
+      const share = left && hasOtherVersion && ofFile === undefined ? left / 2 : left;
+      const listeners = { onSlowdown, onFailure, onNoClaim };
+      return simulateWithHangs(each, { ...options, ...listeners, described, seconds: share }).catch((error) => {
+        throw unsupported(error, each.source);
+      });
+    },
+  });
+  const [{ result }, model] = [decision, present(decision.compilation.model)];
   // The time limit does not apply to the report.
   send({ kind: "begun", seconds: undefined, isResumed: false });
   interrupt.release();
@@ -90,8 +110,7 @@ export async function runSimulate(path: string, command: SimulateCommand): Promi
     if (!printFigure(figureOf(result), format, command, () => model)) return status.wrong;
   } else writeOut(formatSimulationResult(result, format, display));
   if (!isRight) return status.wrong;
-  if (result.status === "fails") return status.fails;
-  if (hasNoInitialState(result) || checksNoClaim(result)) return status.incomplete;
   const isNamedClaimUnchecked = claims !== undefined && !coversClaims(result);
-  return interrupt.signal.aborted || isNamedClaimUnchecked ? status.incomplete : status.holds;
+  const isIdle = hasNoInitialState(result) || checksNoClaim(result);
+  return exitStatusOf(decision, isIdle || isNamedClaimUnchecked || interrupt.signal.aborted ? "incomplete" : undefined);
 }

@@ -71,7 +71,7 @@ async function runPiped(walk: Walk): Promise<ExitStatus> {
     hasError ||= isError;
     if (isEnd) break;
   }
-  return hasError ? status.wrong : status.holds;
+  return hasError ? status.wrong : status.done;
 }
 
 async function runInteractively(walk: Walk): Promise<ExitStatus> {
@@ -92,7 +92,7 @@ async function runInteractively(walk: Walk): Promise<ExitStatus> {
   }
   terminal.close();
   writeOut("\n");
-  return status.holds;
+  return status.done;
 }
 
 /**

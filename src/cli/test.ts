@@ -3,8 +3,10 @@ import { formatCommand, type OptionChanges } from "../base/advised-command.js";
 import type { ChosenModel } from "../base/claims.js";
 import type { Diagnostic } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
-import { needsEdits } from "../check/both-versions.js";
 import { compareConfig, expectsOneFailure, joinPastFailure, optionsPastFailure } from "../check/config-test.js";
+import { listErrors } from "../check/decide/checks.js";
+import { decide } from "../check/decide/decide.js";
+import type { Way } from "../check/decide/way.js";
 import { asSeenByModel, expectsOnlyProofs, listSkippedCounts, unreducedOptions } from "../check/expectations.js";
 import { type OtherModel, withoutTakenElsewhere } from "../check/further/taken-elsewhere.js";
 import type { InternalOptions } from "../check/options.js";
@@ -14,6 +16,7 @@ import { allExcluded, type Combination, listAssignments } from "../engine/langua
 import { MEMORY } from "../engine/memory/buffers.js";
 import type { Outline } from "../engine/outline.js";
 import { hasRemark } from "../engine/remark.js";
+import { gapsOf } from "../engine/remarks/gap.js";
 import type { CheckResult } from "../engine/result.js";
 import { isStepsModel, languageOf } from "../languages.js";
 import { checkWithin } from "../node/check-within.js";
@@ -29,13 +32,19 @@ import {
   memoryForRetry,
   type Resources,
 } from "../node/resource-limits.js";
-import { type CompiledTest, compileTest, findTests, type SkippedFile } from "../node/tested-configs.js";
+import { compileTest, findTests, type SkippedFile } from "../node/tested-configs.js";
 import { readWithin } from "../node/text-memory.js";
 import { describeUnfinishedTest } from "../report/advice/unfinished-test.js";
 import { listExpectedBounds } from "../report/expected-result.js";
 import { formatCutReason, formatTimeLimit, joinWords } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
-import { applyStrict, joinTestRemarks, listTestRemarks, listUnaccepted } from "../report/remarks/of-tests.js";
+import {
+  acceptingTextOf,
+  applyStrict,
+  joinTestRemarks,
+  listTestRemarks,
+  listUnaccepted,
+} from "../report/remarks/of-tests.js";
 import { shownCountsOf } from "../report/remarks/renumbering.js";
 import { formatMemoryBoundLines } from "../report/steps/memory-bound.js";
 import { formatMisfit } from "../report/steps/run-verdict.js";
@@ -52,6 +61,7 @@ import {
   type SkippedTest,
   type TestOutcome,
 } from "../report/test-results.js";
+import { formatUndecided } from "../report/verdict/undecided.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import type { Shard } from "./option-values.js";
 import { longTestPrinter, showPhase } from "./progress.js";
@@ -212,7 +222,7 @@ async function testFiles(
     writeOutput(command.junit, formatJunit(outcomes.map(inCheckout), untested.map(inCheckout)));
   if (hasInvalidSpec) return status.wrong;
   if (hasFailure) return status.fails;
-  return isOver() || hasUndecided ? status.incomplete : status.holds;
+  return isOver() || hasUndecided ? status.incomplete : status.done;
 }
 
 function formatSkipped(name: string, reason: string, style: Style): string {
@@ -269,15 +279,15 @@ function notRun({ file, model, run, line, origin }: TestCase, failure: string): 
 async function runCase(each: TestCase, command: TestCommand, signal: AbortSignal): Promise<Tried> {
   if (each.compilation === undefined) return notRun(each, each.error ?? "");
   const compilation = each.compilation(each.constants);
-  const { model, diagnostics } = compilation;
+  const { model } = compilation;
   const place = { file: each.file, model: each.model, run: each.run, ...placeOf(compilation) };
   if (model === undefined) return findUntested(each, compilation) ?? notRun(place, errorsIn(compilation) ?? "");
   if (each.run !== undefined) return testRun(each, each.run, model, command, signal);
   const searched = expectsOnlyProofs(model.chosen)
     ? withoutSearch(model, model.chosen)
-    : (await runSearch(model, model.chosen, diagnostics, command, signal, each.others)).searched;
+    : await searchVersions(compilation, model.chosen, command, signal, each.others);
   const tested = await addProofs(searched, model, compilation, command, signal);
-  const { isUndecided, ...outcome } = settleRemarks(tested, model.source.slice(present(model.chosen).span), command);
+  const { isUndecided, ...outcome } = settleRemarks(tested, model, command);
   const unnamed = model.claims.flatMap((claim) => (claim.unnamed ? [claim.name] : []));
   const flags = { "--model": [each.model], "--continue": true };
   const doubts = doubtsIn(compilation);
@@ -301,18 +311,19 @@ async function testRun(
   const end = reasonForEnd(undefined, signal);
   if (end !== undefined)
     return { outcome: { ...notRun(place, end).outcome, isCutOff: true }, hasRun: true, isUndecided: true };
-  const result = await followRun(run, model, { time: command.time }, signal);
-  if ("diagnostics" in result) return notRun(place, errorsIn({ ...result, source }) ?? "");
+  const followed = await followRun(run, model, { time: command.time }, signal);
+  if ("diagnostics" in followed) return notRun(place, errorsIn({ ...followed, source }) ?? "");
+  const { result } = followed;
   const { misfit } = present(result.run);
   const { counts, seconds } = result;
-  const failures = misfit === undefined ? [] : [formatMisfit(misfit, result)];
+  const failures = misfit ? [formatMisfit(misfit, result)] : result.gaps ? [formatUndecided(result.gaps)] : [];
   const outcome = {
     ...place,
     line: misfit === undefined || misfit.file ? place.line : misfit.line,
     origin: misfit?.file ? { file: misfit.file, line: misfit.line } : place.origin,
     failures,
     counts: undefined,
-    isCutOff: misfit !== undefined && result.cut?.kind === "interrupted",
+    isCutOff: misfit ? result.cut?.kind === "interrupted" : result.gaps !== undefined,
     steps: counts.steps,
     seconds,
   };
@@ -336,7 +347,7 @@ async function runConfig(each: TestCase, command: TestCommand, signal: AbortSign
   const claims = [...new Set(model.claims.map(({ name }) => name))];
   const searched = expectsOnlyProofs(chosen)
     ? withoutSearch(model, chosen, test.afterSearch)
-    : await searchVersions(test, command, signal);
+    : await searchVersions(compilation, chosen, command, signal, [], test.afterSearch);
   const uncheckedAlgorithms = (model.pluscal ?? [])
     .filter((each) => each.checked === "file" && !compilation.renewed?.files.includes(each.file))
     .map((each) => algorithmIn(each.file));
@@ -347,7 +358,7 @@ async function runConfig(each: TestCase, command: TestCommand, signal: AbortSign
     command,
     signal,
   );
-  const { isUndecided, flags: ofSearch, ...outcome } = settleRemarks(tested, input?.config.text ?? "", command);
+  const { isUndecided, flags: ofSearch, ...outcome } = settleRemarks(tested, model, command);
   const isListed = (claim: string) =>
     input?.config.text
       .replace(/\\\*.*/g, "")
@@ -364,29 +375,64 @@ async function runConfig(each: TestCase, command: TestCommand, signal: AbortSign
 
 /** If an algorithm differs from its translation, both must have the verdicts. The counts are those of the file. */
 async function searchVersions(
-  { compilation: { model, renewed, diagnostics }, chosen, afterSearch }: CompiledTest,
+  compiled: FileCompilation<Outline>,
+  chosen: ChosenModel | undefined,
   command: TestCommand,
   signal: AbortSignal,
+  others: readonly OtherModel[] = [],
+  afterSearch: readonly string[] = [],
 ): Promise<ModelResult> {
-  const ofFile = await runSearch(present(model), chosen, diagnostics, command, signal);
-  const hasViolation = ofFile.result.claims.some((claim) => claim.status === "fails");
-  const searched = withUndecided(ofFile.searched, hasViolation ? afterSearch : []);
-  if (renewed === undefined || searched.failures.length > 0) return searched;
-  const verdicts = { ...chosen, expectations: chosen.expectations.filter((each) => !("count" in each)) };
-  const algorithm = present(renewed.compilation.model);
-  const { searched: other, result } = await runSearch(algorithm, verdicts, [], command, signal);
-  if (needsEdits(result, renewed) && !isCutByMachine(result.cut))
-    return withUndecided(searched, renewed.files.map(algorithmIn));
-  const failures = other.failures.map((text) => `in the algorithm, which differs from its translation: ${text}`);
-  const remarks = joinTestRemarks(searched.remarks, other.remarks);
-  return { ...searched, failures, remarks, isUndecided: other.isUndecided, seconds: searched.seconds + other.seconds };
+  const verdicts = chosen && { ...chosen, expectations: chosen.expectations.filter((each) => !("count" in each)) };
+  const { result: decided } = await decide(compiled, TESTS, {
+    run: (model, { ofFile }) =>
+      ofFile
+        ? runSearch(model, verdicts, [], command, signal)
+        : runSearch(model, chosen, compiled.diagnostics, command, signal, others),
+  });
+  const hasViolation = decided.result.claims.some((claim) => claim.status === "fails");
+  const excused = decided.pluscal?.filter(({ file, error }) => error && compiled.renewed?.files.includes(file)) ?? [];
+  return withUndecided(decided.searched, [
+    ...(hasViolation ? afterSearch : []),
+    ...excused.map(({ file }) => algorithmIn(file)),
+  ]);
 }
+
+interface Searched extends Pick<CheckResult, "pluscal"> {
+  readonly searched: ModelResult;
+  readonly result: CheckResult;
+}
+
+/** The way of a test, which *holds* if its expectations are met. */
+const TESTS: Way<Searched> = {
+  statusOf: ({ searched }) =>
+    searched.failures.length === 0 ? "holds" : searched.isUndecided ? "incomplete" : "fails",
+  withhold(tested, gaps) {
+    // A model that expects a failure, or only counts, rests on the text too.
+    const repairs = gapsOf(undefined, gaps).map(({ reason, repair }) => sanitize(`not decided: ${reason}. ${repair}`));
+    if (repairs.length === 0 || tested.searched.failures.length > 0) return tested;
+    return { ...tested, searched: { ...tested.searched, failures: repairs, isUndecided: true, isCutOff: true } };
+  },
+  versions: {
+    mayGoOn: ({ searched }) => searched.failures.length === 0,
+    listErrors: ({ result }) => (isCutByMachine(result.cut) ? [] : listErrors(result)),
+    join(worse, other, { isRenewed }) {
+      const [ofFile, { searched: algorithm }] = isRenewed ? [other, worse] : [worse, other];
+      const { searched } = ofFile;
+      const failures = algorithm.failures.map(
+        (text) => `in the algorithm, which differs from its translation: ${text}`,
+      );
+      const remarks = joinTestRemarks(searched.remarks, algorithm.remarks);
+      const seconds = searched.seconds + algorithm.seconds;
+      return { ...ofFile, searched: { ...searched, failures, remarks, isUndecided: algorithm.isUndecided, seconds } };
+    },
+  },
+};
 
 type ModelResult = Omit<TestOutcome, "file" | "model"> & Pick<CaseResult, "isUndecided" | "flags">;
 
 /** Drops the remarks that the text of the model accepts, and applies `--strict` to the others. */
-function settleRemarks(tested: ModelResult, text: string, { strict }: TestCommand): ModelResult {
-  const remarks = listUnaccepted(tested.remarks ?? [], text);
+function settleRemarks(tested: ModelResult, model: Outline, { strict }: TestCommand): ModelResult {
+  const remarks = listUnaccepted(tested.remarks ?? [], acceptingTextOf(model));
   if (!strict || tested.failures.length > 0 || tested.isUndecided) return { ...tested, remarks };
   return { ...tested, ...applyStrict(remarks) };
 }
@@ -414,7 +460,7 @@ async function runSearch(
   command: TestCommand,
   signal: AbortSignal,
   others: readonly OtherModel[] = [],
-): Promise<{ readonly searched: ModelResult; readonly result: CheckResult }> {
+): Promise<Searched> {
   const { symmetry, engine, time: seconds } = command;
   const config = isStepsModel(model) ? undefined : chosen;
   const ofConfig = config && { continue: !expectsOneFailure(config), endsAtDeadlock: true, reduce: config.isReduced };
@@ -466,7 +512,11 @@ async function runSearch(
     ...(isByGaps && { isCutOff: true }),
     ...(past && { flags: { "--continue": true, "--max-states": result.exact ? [] : [`${counts.states}`] } }),
   };
-  return { searched: withUndecided(searched, chosen ? listSkippedCounts(result, chosen) : []), result };
+  return {
+    searched: withUndecided(searched, chosen ? listSkippedCounts(result, chosen) : []),
+    result,
+    pluscal: result.pluscal,
+  };
 }
 
 /** Searches again if the default limit has ended the search, and the system has more memory free. */
@@ -481,7 +531,7 @@ async function checkWithRetry(model: Outline, options: InternalOptions, command:
 async function addProofs(
   searched: ModelResult,
   model: Outline,
-  compilation: Pick<FileCompilation<Outline>, "renewed" | "diagnostics" | "input">,
+  compilation: FileCompilation<Outline>,
   { time, memory }: TestCommand,
   signal: AbortSignal,
 ): Promise<ModelResult> {

@@ -1,4 +1,5 @@
 import { isStackOverflow } from "../base/limits.js";
+import { recall } from "../check/decide/recall.js";
 import type { Outline } from "../engine/outline.js";
 import { damagedRun, noTrace, replayOfSteps } from "../node/errors.js";
 import { loadRun, type Run } from "../node/saved-run.js";
@@ -50,10 +51,10 @@ export async function runTrace(path: string, { format, ...display }: TraceComman
     hasWitnesses: true,
     warnings: run.warnings,
   };
-  const report = formatResult(result, source, format, { ...options, hasCommands: true });
+  const report = formatResult(recall(result), source, format, { ...options, hasCommands: true });
   if (report === undefined) throw noTrace(path);
   writeOut(report);
-  return status.holds;
+  return status.done;
 }
 
 async function printPage(run: Run): Promise<ExitStatus> {
@@ -62,7 +63,7 @@ async function printPage(run: Run): Promise<ExitStatus> {
   if (compilation.model === undefined) printDiagnostics(compilation, "text");
   if (compilation.model === undefined) return status.wrong;
   writeOut(await formatHtml(run.source.name, compilation, options, run.result));
-  return status.holds;
+  return status.done;
 }
 
 async function printRunReplay(path: string, run: Run): Promise<ExitStatus> {
@@ -70,7 +71,7 @@ async function printRunReplay(path: string, run: Run): Promise<ExitStatus> {
   const { model } = (await compileAnySaved(run.source.name, run)).compilation;
   if (model === undefined) throw damagedRun(path, "its spec has errors");
   if (!(await (await import("./tlc/replay.js")).printReplay(run.result, model))) throw noTrace(path);
-  return status.holds;
+  return status.done;
 }
 
 async function printRunFigure(
@@ -83,7 +84,7 @@ async function printRunFigure(
   if (figure === undefined) throw noTrace(path);
   const isNeeded = needsModel(format, columns.column ?? []);
   const isPrinted = await withModel(path, run, { isNeeded }, (load) => printFigure(figure, format, columns, load));
-  return isPrinted ? status.holds : status.wrong;
+  return isPrinted ? status.done : status.wrong;
 }
 
 /** Calls a function that may load the model of a run, if it `isNeeded`. */

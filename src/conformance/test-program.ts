@@ -1,5 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { requireWholeSteps } from "../base/whole-steps.js";
+import { decide } from "../check/decide/decide.js";
 import type { Outline } from "../engine/outline.js";
 import { languageOf } from "../languages.js";
 import { CHECK_RULES, COUNT, type Rule, refuseInvalid, SPEC_RULES, SpecError } from "../node/check-file.js";
@@ -21,6 +22,7 @@ import { Subject } from "./run.js";
 import { shrink } from "./shrink.js";
 import { now } from "./time-limit.js";
 import { Tour, type TourOptions } from "./tour.js";
+import { type Conformance, wayOfTests } from "./verdict.js";
 
 export interface TestOptions
   extends TourOptions,
@@ -37,6 +39,10 @@ export interface TestOptions
   readonly replay?: readonly string[] | undefined;
   /** Receives the warnings about `env`. Default: `console.warn`. */
   readonly onNotice?: ((text: string) => void) | undefined;
+}
+
+interface Passed extends Conformance {
+  readonly coverage: Coverage;
 }
 
 const TIMEOUT_MS = 1000;
@@ -63,7 +69,7 @@ const RULES: Readonly<Record<keyof TestOptions, Rule>> = {
  * @throws ConformanceError if the program differs from the spec
  * @throws SpecError if the spec has errors
  * @throws CallError if a file cannot be read, if the model is too large, or if one of its steps ends in an error
- * @throws TypeError for an invalid driver or option
+ * @throws TypeError for an invalid driver or option, or if a pass would not be about all that the spec says
  */
 export async function testProgram<System>(
   spec: string | URL | Outline,
@@ -71,22 +77,21 @@ export async function testProgram<System>(
   options: TestOptions = {},
 ): Promise<Coverage> {
   refuseInvalid("", options, RULES);
-  try {
-    return await runTest(spec, driver, options, true);
-  } catch (error) {
-    if (!(error instanceof Stalled)) throw error;
-    return runTest(spec, driver, options, false);
-  }
+  const model = await load(spec, options);
+  const run = async (): Promise<Passed> => {
+    const coverage = await runTest(model, driver, options, true).catch((error) => {
+      if (error instanceof Stalled) return runTest(model, driver, options, false);
+      throw error;
+    });
+    return { status: "matches", report: coverage.report, coverage };
+  };
+  const { status, result } = await decide({ model }, wayOfTests<Passed>(), { run });
+  if (status !== "holds") throw new TypeError(result.report.trimEnd());
+  return result.coverage;
 }
 
-async function runTest(
-  spec: string | URL | Outline,
-  driver: Driver,
-  options: TestOptions,
-  mayHurry: boolean,
-): Promise<Coverage> {
+async function runTest(model: Outline, driver: Driver, options: TestOptions, mayHurry: boolean): Promise<Coverage> {
   const { maxSteps, maxStates, seconds, timeout = TIMEOUT_MS, skip, replay } = options;
-  const model = await load(spec, options);
   withHint(() => requireWholeSteps(model, "a test driver"));
   const hasBudget = (maxSteps ?? maxStates ?? seconds) !== undefined;
   const engine = languageOf(model).engine(model, []);

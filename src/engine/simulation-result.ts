@@ -1,6 +1,7 @@
 import type { PlusCalUsed } from "../base/pluscal.js";
 import type { Count } from "./datum.js";
 import type { HasRemarks } from "./remark.js";
+import type { Gap } from "./remarks/gap.js";
 import type { ClaimResult, FaultResult, LanguageName, NamedValue, Trace } from "./result.js";
 
 export interface SimulationResult extends HasRemarks {
@@ -34,7 +35,9 @@ export interface SimulationResult extends HasRemarks {
     readonly constraint: Count;
     readonly violation: Count;
   };
-  readonly status: "fails" | "no violation found";
+  readonly status: "fails" | "no violation found" | "undecided";
+  /** Why runs without a violation say nothing about what is written. Present exactly if the status is `undecided`. */
+  readonly gaps?: readonly Gap[] | undefined;
   /** The reason why the simulation ended before its last run did. */
   readonly stopped?: "time" | "interrupted" | undefined;
   /** The selected claims that were checked besides deadlock, and those that a simulation cannot refute. */

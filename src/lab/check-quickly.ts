@@ -1,5 +1,6 @@
 import { cached } from "../base/cached.js";
-import { checkClaims } from "../check/check-claims.js";
+import type { Decided } from "../check/decide/decision.js";
+import { checkPlainly } from "../check/decide/plain-check.js";
 import type { CheckOptions } from "../check/options.js";
 import type { CheckResult } from "../engine/result.js";
 import type { Model } from "../steps/model.js";
@@ -12,16 +13,16 @@ const SMALL = { maxStates: 300, seconds: 0.25 };
 const largeModels = new WeakMap<Lab, Set<string | undefined>>();
 
 /** Checks a model of a lab with the engine that is likely to be faster. Both engines give the same result. */
-export async function checkQuickly(lab: Lab, model: Model, options: () => CheckOptions): Promise<CheckResult> {
+export async function checkQuickly(lab: Lab, model: Model, options: () => CheckOptions): Promise<Decided<CheckResult>> {
   const large = cached(largeModels, lab, () => new Set());
   const name = model.chosen?.name;
   const { engine, seconds = SMALL.seconds } = options();
   if (engine === undefined && !large.has(name)) {
     const limits = { maxStates: SMALL.maxStates, seconds: Math.min(seconds, SMALL.seconds) };
-    const result = await checkClaims(model, { ...options(), ...limits, engine: "reference" });
+    const result = await checkPlainly({ model }, { ...options(), ...limits, engine: "reference" });
     if (result.cut === undefined) return result;
   }
-  const result = await checkClaims(model, options());
+  const result = await checkPlainly({ model }, options());
   if (result.counts.states > SMALL.maxStates) large.add(name);
   // A search that stopped at a violation says nothing about the size.
   else if (result.claims.every(({ status }) => status !== "fails")) large.delete(name);

@@ -2,7 +2,7 @@ import { cached } from "../base/cached.js";
 import type { Diagnostic } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
 import type { Source } from "../base/source.js";
-import { checkClaims } from "../check/check-claims.js";
+import { checkPlainly } from "../check/decide/plain-check.js";
 import { compareExpectations, unreducedOptions } from "../check/expectations.js";
 import type { CheckOptions } from "../check/options.js";
 import { listRemarks, type Remark } from "../engine/remark.js";
@@ -220,6 +220,9 @@ class Grading {
     const runs = !isCut && lab.exact.has(name) ? await compareRuns(input()) : undefined;
     if (runs?.status === "differs") return this.#wrong(runs.cause, runs.hint);
     if (isCut || runs?.status === "limit") return limit(result);
+    // A proof has its own mark for that.
+    const [gap] = lab.proofs.some((proof) => proof.model === name) ? [] : (result.gaps ?? []);
+    if (gap !== undefined) return this.#wrong(`the check is undecided, because ${gap.reason}`, undefined);
 
     const suspect = suspectFindings(result);
     const known = cached(solutionFindings, lab, () => new Map<Case, readonly Remark[]>());
@@ -286,7 +289,7 @@ async function checkModel(
   const limits = (): CheckOptions => ({ ...options(), continue: expectations.some(({ kind }) => kind !== "holds") });
   const result = await checkQuickly(lab, model, limits);
   const more = unreducedOptions(result, chosen);
-  const unreduced = more && (await checkClaims(model, { ...limits(), ...more }));
+  const unreduced = more && (await checkPlainly({ model }, { ...limits(), ...more }));
   const violation = violationIn(result, chosen, secrets);
   const isCut = result.cut !== undefined || (unreduced?.cut !== undefined && unreduced.cut.kind !== "max-states");
   if (violation !== undefined || isCut) return { result, cause: violation, isCut };

@@ -1,6 +1,7 @@
 /* Grades a model that is marked `// @prove`. Only a lab with that mark loads this file, and with it the prover. */
 
 import { present } from "../base/present.js";
+import { decide } from "../check/decide/decide.js";
 import type { ClaimResult, InductionResult } from "../engine/result.js";
 import { sizesOf } from "../prove/check/every.js";
 import { isInvariant } from "../prove/check/obligations.js";
@@ -12,6 +13,7 @@ import { scopeOf } from "../prove/scope.js";
 import type { Solver } from "../prove/solver/session.js";
 import { proofTable } from "../prove/table/proof-table.js";
 import type { TableRow } from "../prove/table/result.js";
+import { PROOFS, TABLES } from "../prove/ways.js";
 import { isSameDatum } from "../report/plain-data.js";
 import { formatStep } from "../report/step.js";
 import { formatDatum } from "../report/values.js";
@@ -84,8 +86,11 @@ async function asWritten(proof: LabProof, input: ProofInput, checked: HintInput,
   const model = present(answer.model);
   const lemmas = model.claims.filter(({ name }, claim) => isInvariant(claim, model) && !unused.includes(name));
   const claims = [...new Set([...claimsOf(proof), ...lemmas.map(({ name }) => name)])];
-  const table = await proofTable(input, solver, { claims, every: proof.every, seconds: options.seconds ?? Infinity });
+  const run = () => proofTable(input, solver, { claims, every: proof.every, seconds: options.seconds ?? Infinity });
+  const { result: table } = await decide({ model }, TABLES, { run });
   if (table.status === "proved") return { ...table, obstacle: undefined };
+  if (table.status === "undecided" && model.misreadings)
+    return { ...table, obstacle: { status: "undecided", reason: table.reason } };
   return { ...table, obstacle: mostTelling(table.rows.map(verdictOn)) };
 }
 
@@ -104,7 +109,8 @@ function verdictOn({ kind, name, formula, line, violation, refutation, cells, dr
 async function withSearch(proof: LabProof, input: ProofInput, checked: HintInput, solver: Solver): Promise<Attempt> {
   const [claims, { every }] = [claimsOf(proof), proof];
   const seconds = checked.options.seconds ?? Infinity;
-  const result = await prove(input, solver, { claims, every, seconds, isInductionOnly: true }, 0, SEARCH_WORK);
+  const run = () => prove(input, solver, { claims, every, seconds, isInductionOnly: true }, 0, SEARCH_WORK);
+  const { result } = await decide({ model: checked.answer.model }, PROOFS, { run });
   if (result.status === "proved") return { ...result, obstacle: undefined };
   const ofClaims = claims.flatMap((name) => result.claims.filter((each) => each.name === name));
   const ofLines = ofClaims.flatMap(({ name, lines = [] }) => lines.map((line) => ({ ...line, name, line })));
@@ -133,7 +139,9 @@ function explain(proof: LabProof, attempt: Attempt, obstacle: Named, checked: Hi
   if (obstacle.draft !== undefined) return notEstablished(proof, `\`${name}\` has no \`progress\` block`);
   const isFalse = obstacle.status === "fails";
   const { trace, why, size, constants } = (isFalse ? undefined : counterexample) ?? obstacle;
-  if (trace === undefined) return notEstablished(proof, "the prover found neither a proof nor a counterexample");
+  const misread = checked.answer.model?.misreadings && obstacle.reason;
+  if (trace === undefined)
+    return notEstablished(proof, misread || "the prover found neither a proof nor a counterexample");
 
   const varied = constants ?? (attempt.every && size !== undefined ? [{ name: attempt.every.name, value: size }] : []);
   const values = varied.map((each) => [each.name, formatDatum(each.value)] as const);

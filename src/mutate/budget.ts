@@ -1,4 +1,4 @@
-import { checkClaims } from "../check/check-claims.js";
+import { checkPlainly } from "../check/decide/plain-check.js";
 import type { CheckOptions } from "../check/options.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
@@ -45,8 +45,10 @@ export function budgetsOf(
 }
 
 export async function checkWithin(model: Outline, options: CheckOptions & Budget): Promise<CheckResult> {
-  if (!options.isSmall) return checkClaims(model, options);
+  if (!options.isSmall) return checkPlainly({ model }, options);
   const maxStates = Math.min(SMALL.mutantStates, options.maxStates ?? Number.POSITIVE_INFINITY);
-  const result = await checkClaims(model, { ...options, engine: "reference", maxStates });
-  return result.cut?.kind === "max-states" && maxStates !== options.maxStates ? checkClaims(model, options) : result;
+  const result = await checkPlainly({ model }, { ...options, engine: "reference", maxStates });
+  return result.cut?.kind === "max-states" && maxStates !== options.maxStates
+    ? checkPlainly({ model }, options)
+    : result;
 }

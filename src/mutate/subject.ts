@@ -2,7 +2,8 @@ import { isError } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
 import { Source } from "../base/source.js";
 import { storedReader } from "../base/sources/read-log.js";
-import { checkClaims } from "../check/check-claims.js";
+import type { Decided } from "../check/decide/decision.js";
+import { checkPlainly } from "../check/decide/plain-check.js";
 import { expectsOnlyProofs } from "../check/expectations.js";
 import type { CheckOptions } from "../check/options.js";
 import { type CrashEdit, editFiles } from "../engine/crash-caveat.js";
@@ -102,7 +103,7 @@ export async function checkOriginals(compilations: readonly Compilation[], optio
     if (model === undefined) throw new Error("internal error: the original has errors");
     const isLimited = options.maxStates === undefined && expectsOnlyProofs(model.chosen);
     const maxStates = isLimited ? MAX_STATES_FOR_PROOFS : options.maxStates;
-    const result = await checkClaims(model, { ...options, maxStates, continue: true });
+    const result = await checkPlainly({ model }, { ...options, maxStates, continue: true });
     const hint = isLimited ? ". Its model expects only proofs, and mutants need a finite one" : "";
     const obstacle = obstacleIn(result, hint);
     if (obstacle !== undefined) return obstacle;
@@ -112,9 +113,13 @@ export async function checkOriginals(compilations: readonly Compilation[], optio
 }
 
 /** Returns why mutants cannot be compared with a result. `hint` follows the description of a limit. */
-export function obstacleIn({ faults: [first], cut, counts }: CheckResult, hint = ""): Original | undefined {
+export function obstacleIn(
+  { faults: [first], cut, counts, gaps }: Decided<CheckResult>,
+  hint = "",
+): Original | undefined {
   if (first !== undefined) return { status: "wrong", reason: `${first.during}: ${first.fault.message}` };
   if (cut !== undefined) return { status: "limit", reason: describeCut(cut) + hint };
+  if (gaps?.[0] !== undefined) return { status: "limit", reason: gaps[0].reason };
   return counts.states === 0 ? { status: "wrong", reason: "there is no initial state" } : undefined;
 }
 

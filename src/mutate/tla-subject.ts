@@ -1,7 +1,9 @@
 import { CallError } from "../base/call-error.js";
 import { isError } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
-import { checkClaims } from "../check/check-claims.js";
+import type { Decided } from "../check/decide/decision.js";
+import { checkPlainly } from "../check/decide/plain-check.js";
+import type { CheckResult } from "../engine/result.js";
 import { MAX_TRANSITIONS } from "../lab/transitions.js";
 import { type CompileTlaOptions, loadTla, type TlaOriginal } from "../languages.js";
 import { baselineOf, checkMutant } from "./check-mutant.js";
@@ -15,8 +17,10 @@ export async function tlaSubject(
   original: TlaOriginal,
   { claims, host, checksDeadlock }: Pick<CompileTlaOptions, "claims" | "host" | "checksDeadlock">,
 ): Promise<Subject> {
-  const { compileMutant, transitionsOfTla } = await loadTla();
+  const { compileMutant, compileTla, transitionsOfTla } = await loadTla();
   const compile = (mutant?: Mutant) => compileMutant(original, mutant, { host, checksDeadlock });
+  const { input } = original;
+  const findModule = (name: string) => input.modules.find(({ module }) => module === name);
   const compare = comparerOf(
     () => present(compile().model),
     (model, numbers) => transitionsOfTla(model, numbers, MAX_TRANSITIONS),
@@ -27,12 +31,12 @@ export async function tlaSubject(
       const { model, diagnostics } = compile();
       if (model === undefined) return { status: "wrong", reason: present(diagnostics.find(isError)).message };
       try {
-        const result = await checkClaims(model, { ...limits, claims });
-        const failed = result.claims.find(({ status }) => status === "fails");
-        if (failed === undefined) return obstacleIn(result) ?? { status: "checked", baselines: [baselineOf(result)] };
-        return failed.kind === "deadlock"
-          ? { status: "wrong", reason: "it has a deadlock", remedy: ALLOW_DEADLOCK }
-          : { status: "wrong", reason: `${failed.name} fails` };
+        // The mutants are those of the algorithm, but a translation that differs has to hold too.
+        const both = input.renewed && compileTla(input.text, { ...input, renewed: undefined, host, findModule });
+        const ofBoth = both && obstacleOf(await checkPlainly(both, { ...limits, claims }));
+        if (ofBoth) return ofBoth;
+        const result = await checkPlainly({ model }, { ...limits, claims });
+        return obstacleOf(result) ?? { status: "checked", baselines: [baselineOf(result)] };
       } catch (error) {
         if (error instanceof CallError) return { status: "wrong", reason: error.diagnostic.message };
         throw error;
@@ -51,4 +55,12 @@ export async function tlaSubject(
       return isSmall ? { ...outcome, difference: compare(model) } : outcome;
     },
   };
+}
+
+function obstacleOf(result: Decided<CheckResult>): Original | undefined {
+  const failed = result.claims.find(({ status }) => status === "fails");
+  if (failed === undefined) return obstacleIn(result);
+  return failed.kind === "deadlock"
+    ? { status: "wrong", reason: "it has a deadlock", remedy: ALLOW_DEADLOCK }
+    : { status: "wrong", reason: `${failed.name} fails` };
 }

@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
-import { quoteForShell } from "../base/advised-command.js";
 import { withMemoryObserver } from "../base/memory-observer.js";
 import type { PlusCalChoice, Renewed } from "../base/pluscal.js";
 import type { Source } from "../base/source.js";
 import { resolvePath } from "../base/sources/paths.js";
 import { type StoredFile, storedReader } from "../base/sources/read-log.js";
+import { refuseSeveral } from "../check/decide/decide.js";
 import { Unsupported } from "../engine/abi/unsupported.js";
-import { type Combination, combinationError } from "../engine/language/combinations.js";
+import type { Combination } from "../engine/language/combinations.js";
 import { languageOfFile } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import type { Model } from "../index.js";
@@ -34,10 +34,7 @@ export interface SpecOptions extends DataOptions {
   readonly constants?: Readonly<Record<string, string>> | undefined;
   /** The sets of `--each`. They need `isListing`. */
   readonly each?: Readonly<Record<string, string>> | undefined;
-  /**
-   * True to return only the `combinations` if constants have several values. Otherwise such a `.steps` model is
-   * refused, and a configuration has the values of its `CONSTANT`.
-   */
+  /** True to return only the `combinations` if constants have several values. Otherwise such a model is refused. */
   readonly isListing?: boolean | undefined;
   readonly root?: string | undefined;
   /** False to leave out the check for deadlock. */
@@ -88,7 +85,7 @@ export async function compileAnyFile(
 ): Promise<FileCompilation<Outline>> {
   if (languageOfFile(path) === "steps") return compileFile(path, options, readText);
   const { compileTlaFile } = await import("./tla-files.js");
-  return compileTlaFile(path, options, readText);
+  return unlessSeveral(await compileTlaFile(path, options, readText), options);
 }
 
 /** Returns the members of a saved run from which its model can be compiled again. */
@@ -115,13 +112,12 @@ export function refuseTla(what: string, path: string, hint?: string): void {
 export function compileFile(path: string, options: SpecOptions, readText = readSpec): FileCompilation {
   refuseTlaOptions(options);
   if (options.root !== undefined) refuseMissingFolder(options.root);
-  const compiled = createFileCompiler(path, readText(path), options.root, readText)(options);
-  const first = compiled.model && compiled.combinations && givenOf(compiled.model);
-  const name = Object.keys(compiled.combinations?.[0] ?? {}).find((each) => !options.varying?.includes(each));
-  if (first === undefined || name === undefined) return compiled;
-  const example = quoteForShell(`${name}=${first[name]}`);
-  const hint = `choose one, as in \`--const ${example}\`. The commands \`check\` and \`test\` try each`;
-  throw combinationError(`the model gives \`${name}\` several values, and only one can be used here`, hint);
+  return unlessSeveral(createFileCompiler(path, readText(path), options.root, readText)(options), options);
+}
+
+function unlessSeveral<C extends FileCompilation<Outline>>(compiled: C, { varying }: SpecOptions): C {
+  if (compiled.model !== undefined) refuseSeveral(compiled, varying);
+  return compiled;
 }
 
 /** Returns the constants that a model was given, as by `--const`. */

@@ -53,7 +53,8 @@ export async function proveFile(path: string, options: ProveFileOptions = {}): P
   const { proveVersions } = await import("./prove-versions.js");
   const { formatProof } = await import("../prove/report/text.js");
   const onProgress = (now: ProofProgress) => options.onProgress?.({ ...now, result: toListedProof(now.result) });
-  const { result, source } = await proveVersions(compilation, { ...options, onProgress });
+  const proved = await proveVersions(compilation, { ...options, onProgress });
+  const [{ result }, { source }] = [proved, proved.compilation];
   const report = formatProof(result, { style: plain, source, outline: model, why: options.why });
   return { result: toListedProof(result), report, source, warnings: diagnostics };
 }

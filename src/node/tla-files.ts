@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { basename, delimiter, dirname, extname, join } from "node:path";
 import { FILE_NOT_FOUND } from "../base/call-error.js";
-import { namedModuleIn, parseSets, wrongExpectation } from "../base/config-expectations.js";
+import { namedModuleIn, wrongExpectation } from "../base/config-expectations.js";
 import { didYouMean, hintText, INCOMPLETE_CONFIG } from "../base/diagnostic.js";
 import { withMemoryObserver } from "../base/memory-observer.js";
 import { Source } from "../base/source.js";
@@ -38,7 +38,7 @@ export async function compileTlaFile(
     const found = folders.map((folder) => join(folder, `${module}.tla`)).find((each) => existsSync(each));
     return found === undefined ? undefined : { name: found, text: readText(found) };
   };
-  const { defaultConfig, listTlaCombinations, proposeConfig, withSamples } = await loadTla();
+  const { defaultConfig, proposeConfig, withSamples } = await loadTla();
   const propose = (): string | undefined => {
     const lines = proposeConfig(text, { name, findModule, pluscal: options.pluscal }, false);
     // A configuration needs no line breaks, but a comment would hide the rest.
@@ -65,21 +65,14 @@ export async function compileTlaFile(
   };
   const config = withSamples(text, given, options.varying ?? []);
   const claims = (options.claims ?? []).filter((claim) => claim !== "deadlock");
-  const { constants = {}, pluscal = "auto", onPrint, isStored, simulationSeed: seed } = options;
-  const sets = options.isListing ? Object.entries({ ...parseSets(config), ...options.each }) : [];
-  const open = sets.filter(([constant]) => !Object.hasOwn(constants, constant));
-  if (open.length > 0) {
-    const listed = listTlaCombinations({ ...given, text, config, claims, pluscal }, Object.fromEntries(open));
-    const blank = { model: undefined, models: [], diagnostics: [], source: new Source(name, text) };
-    return { ...blank, texts: [], paths: [], ...("diagnostics" in listed ? listed : { combinations: listed }) };
-  }
+  const { constants = {}, pluscal = "auto", onPrint, isStored, each, isListing, simulationSeed: seed } = options;
   const mode = seed === undefined ? "bfs" : "simulate";
   const host = confinedHost(name, options);
   const others = { host, folders, findJavaClass: javaClassFinder(folders), onPrint, isStored, seed, mode } as const;
   const compilation = await compileModules(
     { name, text, config, constants, claims, pluscal, checksDeadlock: options.deadlock },
     findModule,
-    { ...others, listSiblings: () => readSiblings(name, config.name) },
+    { ...others, each, isListing, listSiblings: () => readSiblings(name, config.name) },
     readText.observer,
   );
   const diagnostics = compilation.diagnostics.map((each) => {
@@ -109,7 +102,8 @@ async function compileModules(
   others: Pick<
     CompileTlaOptions,
     "host" | "data" | "folders" | "findJavaClass" | "listSiblings" | "onPrint" | "isStored" | "seed" | "mode"
-  > = {},
+  > &
+    Pick<SpecOptions, "each" | "isListing"> = {},
   observer?: () => void,
 ): Promise<FileCompilation<Outline>> {
   const { compileTla } = await loadTla();
@@ -130,7 +124,7 @@ async function compileModules(
     return file;
   };
   const withTexts = (compiled: TlaCompilation, choice: Pick<SpecInput, "renewed">): FileCompilation<Outline> => {
-    const { model, diagnostics, source, data, renewed } = compiled;
+    const { model, diagnostics, source, data, renewed, combinations } = compiled;
     const excludedBy = compiled.isAssumptionFalse ? compiled.assumption : undefined;
     const input = { ...given, ...choice, text, modules: [...found.values()], ...(data && { data }) };
     const files = [input, config, ...input.modules, ...textsOf(data)];
@@ -145,6 +139,7 @@ async function compileModules(
       paths,
       input,
       excludedBy,
+      ...(combinations && { combinations }),
       ...(other && { renewed: other }),
     };
   };

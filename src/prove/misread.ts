@@ -1,9 +1,8 @@
 import { type Gap, gapsOf } from "../engine/remarks/gap.js";
 import { type ClaimProof, type ProofResult, type ProofVerdict, worstOf } from "./result.js";
 
-/** Withholds each proof that is about another spec than the written one, as `grantHolds` does in a check. */
-export function withoutMisread(result: ProofResult, misreadings: readonly Gap[] = []): ProofResult {
-  return withoutProofsOf(result, misreadings, ({ reason, code }) => `${reason}: see the warning ${code}`);
+export function explainGap({ reason, code }: Gap): string {
+  return /^W\d/.test(code) ? `${reason}: see the warning ${code}` : reason;
 }
 
 /** Leaves each proved verdict undecided that a gap concerns. */

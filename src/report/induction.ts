@@ -1,3 +1,4 @@
+import type { Decided } from "../check/decide/decision.js";
 import { listRemarks } from "../engine/remark.js";
 import { listFindings } from "../engine/remarks/caveat.js";
 import type { CheckResult, ClaimResult, InductionResult } from "../engine/result.js";
@@ -20,7 +21,7 @@ export function formatTypeCorrect(count: number | undefined): string {
 }
 
 /** Formats the report of `everystep induct`: base case, inductive step, conclusion. */
-export function formatInduction(result: CheckResult, claim: ClaimResult, options: SourceDisplay): string {
+export function formatInduction(result: Decided<CheckResult>, claim: ClaimResult, options: SourceDisplay): string {
   const { style } = options;
   const findings = [
     ...remarksOf({ claims: result.claims, remarks: listRemarks("finding", result) }),

@@ -1,4 +1,5 @@
 import type { Source } from "../base/source.js";
+import type { Decided } from "../check/decide/decision.js";
 import type { SimulationResult } from "../engine/simulation-result.js";
 import { formatClaimName, formatFailure } from "./claims.js";
 import { formatNoteLines } from "./findings.js";
@@ -13,6 +14,7 @@ import { formatTraceLines, type SourceDisplay } from "./trace.js";
 import { formatUnchecked, listForgotten, listShownNotes } from "./unchecked-claims.js";
 import { inLanguage } from "./values.js";
 import { listFailures } from "./verdict/headline.js";
+import { formatUndecided } from "./verdict/undecided.js";
 
 /** True if the runs found no initial state, so that they checked nothing. */
 export function hasNoInitialState({ status, endings, sample }: SimulationResult): boolean {
@@ -50,7 +52,7 @@ function formatReachedLines({ reached = [], runs: all }: SimulationResult): stri
 }
 
 /** Formats the report of `simulate`: the failures, or else its samples. */
-export function formatSimulation(result: SimulationResult, options: SourceDisplay): string {
+export function formatSimulation(result: Decided<SimulationResult>, options: SourceDisplay): string {
   return inLanguage(result.language, () => {
     const { style } = options;
     const heading = formatHeadingLines(result, style, options.source);
@@ -83,18 +85,20 @@ export function formatSimulation(result: SimulationResult, options: SourceDispla
 }
 
 /** Formats the verdict, and how to repeat the simulation. */
-export function formatVerdict(result: SimulationResult, style: Style, source?: Source): string[] {
+export function formatVerdict(result: Decided<SimulationResult>, style: Style, source?: Source): string[] {
   const caveat = "A simulation is not a proof: `everystep check` visits every state.";
   const omitted = [...listIgnored(result), ...(result.notSelected ?? [])].map(({ name }) => name);
   const unchecked = formatUnchecked([...listForgotten(result), ...omitted], result.checked.length === 0);
   const verdict =
     result.status === "fails"
       ? `${style.bad("Fails")}: ${joinWords(listFailures(result))}.`
-      : [
-          `${style.good(style.strong("No violation found"))}.`,
-          caveat,
-          ...unchecked.map((each) => style.caution(each)),
-        ].join(" ");
+      : result.gaps
+        ? formatUndecided(result.gaps, style)
+        : [
+            `${style.good(style.strong("No violation found"))}.`,
+            caveat,
+            ...unchecked.map((each) => style.caution(each)),
+          ].join(" ");
   const ends = formatEndings(result);
   const runs = result.stopped === undefined || result.runs === 0 ? "" : ` --runs ${result.runs}`;
   const stop = { time: "The time limit ended the simulation.", interrupted: "The simulation was interrupted." };

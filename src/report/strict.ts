@@ -1,9 +1,11 @@
 /* What `check --strict` counts as a failure. */
+
 import type { Diagnostic } from "../base/diagnostic.js";
 import type { RemarkLevel } from "../engine/remark.js";
 import type { CheckResult, Status } from "../engine/result.js";
 import { joinWords, pluralize } from "./phrases.js";
 import { levelOf, strictStatusOf } from "./remarks/levels.js";
+import { listUnaccepted } from "./remarks/of-tests.js";
 import { levelOfWarning, type Warning } from "./remarks/of-warnings.js";
 import { remarksOf } from "./remarks/remarks.js";
 import type { Style } from "./style.js";
@@ -12,18 +14,30 @@ export function isDoubt({ code }: Diagnostic): boolean {
   return levelOfWarning({ code }) !== undefined;
 }
 
-/** Returns the status of a check under `--strict`. A pass within constraints is incomplete. */
-export function strictStatusOfCheck(result: CheckResult, warnings: readonly Warning[]): Status {
-  const statuses = [result.status, strictStatusOf(remarksOf(result, warnings))];
+/**
+ * Returns the status of a check under `--strict`. A pass within constraints is incomplete.
+ *
+ * @param accepting the text whose `@accept` comments count
+ */
+export function strictStatusOfCheck(result: CheckResult, warnings: readonly Warning[], accepting = ""): Status {
+  const statuses = [result.status, strictStatusOf(listUnaccepted(remarksOf(result, warnings), accepting))];
   if (statuses.includes("fails")) return "fails";
   const isBounded = result.claims.some(({ within }) => within.length > 0);
   return isBounded || statuses.includes("incomplete") ? "incomplete" : "holds";
 }
 
 /** Says why `--strict` changes the status. */
-export function formatStrictLines(result: CheckResult, warnings: readonly Warning[], style: Style): string[] {
+export function formatStrictLines(
+  result: CheckResult,
+  given: readonly Warning[],
+  style: Style,
+  accepting = "",
+): string[] {
   if (result.status === "fails") return [];
-  const remarks = remarksOf(result);
+  const remarks = listUnaccepted(remarksOf(result), accepting);
+  const isCounted = (each: Warning): boolean =>
+    listUnaccepted(remarksOf(result, [each]), accepting).length > remarks.length;
+  const warnings = given.filter(isCounted);
   const count = remarks.filter((each) => levelOf(each) === "doubt").length;
   const failures = [...(count > 0 ? [pluralize(count, "finding")] : []), ...nameDoubtfulWarnings(warnings)];
   const verb = failures.length > 1 || count > 1 ? "count" : "counts";

@@ -1,5 +1,6 @@
 import { type ChosenModel, isRefinement } from "../base/claims.js";
 import type { Source } from "../base/source.js";
+import type { Decided } from "../check/decide/decision.js";
 import { hasFinder } from "../check/outcome/trace.js";
 import { wordsOf } from "../doubts/words.js";
 import { WIDE_STEP } from "../engine/note.js";
@@ -32,6 +33,7 @@ import { describeAvoidance, formatNoReturnLines } from "./point-of-no-return.js"
 import { sanitize } from "./printable-text.js";
 import { formatRejectionLines } from "./rejected-log.js";
 import { formatCaveatSentence, formatRemarkSentence } from "./remarks/format.js";
+import { acceptingTextOf } from "./remarks/of-tests.js";
 import type { Warning } from "./remarks/of-warnings.js";
 import { formatRemarkSections } from "./remarks/placement.js";
 import type { RemarkedResult } from "./remarks/remarks.js";
@@ -66,7 +68,7 @@ export interface ReportOptions extends ClaimSelection, SourceDisplay, Pick<Advic
 }
 
 /** Formats the report of `check`. Traces come first and the verdict last, because a terminal shows the end. */
-export function formatCheck(result: CheckResult, options: ReportOptions): string {
+export function formatCheck(result: Decided<CheckResult>, options: ReportOptions): string {
   return inLanguage(result.language, () => {
     if (result.run !== undefined) return formatRun(result.run, result, options);
     const { style, chosen, full, strict, warnings = [] } = options;
@@ -133,7 +135,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
         ...basis,
         ...formatBoundLines(result.status === "holds" && !holdsWithoutConstraints(result) ? bounds : []),
         ...(result.status === "holds" ? formatMemoryBoundLines(result) : []),
-        ...(strict ? formatStrictLines(result, warnings, style) : []),
+        ...(strict ? formatStrictLines(result, warnings, style, acceptingTextOf(options.outline)) : []),
         ...formatMissingNoReturnLines(result, options),
       ],
     ];
@@ -141,7 +143,7 @@ export function formatCheck(result: CheckResult, options: ReportOptions): string
   });
 }
 
-function formatRun({ name, doc, misfit }: RunVerdict, result: CheckResult, options: ReportOptions): string {
+function formatRun({ name, doc, misfit }: RunVerdict, result: Decided<CheckResult>, options: ReportOptions): string {
   const { style } = options;
   const trace = firstTraceOf(result)?.trace;
   const title = style.strong(`The run ${sanitize(name)}${misfit === undefined ? "" : ", as far as it goes"}`);

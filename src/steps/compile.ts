@@ -179,7 +179,8 @@ export function createTreeCompiler(
     if (options.isListing) return { model: undefined, models, diagnostics: [], source, combinations };
     for (const values of combinations) {
       const compiled = compileWith(values);
-      if (compiled.excludedBy === undefined) return { ...compiled, combinations };
+      const model = compiled.model && { ...compiled.model, combinations };
+      if (compiled.excludedBy === undefined) return { ...compiled, model, combinations };
     }
     return { ...compileWith(combinations[0]), combinations };
   };

@@ -1,10 +1,14 @@
+import { CallError } from "../base/call-error.js";
+import { parseSets } from "../base/config-expectations.js";
 import { isError } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
 import { Source } from "../base/source.js";
 import { locateDiagnostic } from "../base/sources/locate.js";
 import { type Combination, combinationError, listCombinations, type Refused } from "../engine/language/combinations.js";
 import { notationOf } from "../engine/notation.js";
+import type { Gap } from "../engine/remarks/gap.js";
 import { catchFault } from "../engine/transition-system.js";
+import type { CompileTlaOptions, ListingOptions, TlaCompilation } from "./compile.js";
 import { constantHooks } from "./engine/orbits.js";
 import { datumCode } from "./engine/query.js";
 import { Evaluator, reachedFrom } from "./evaluate/index.js";
@@ -12,9 +16,54 @@ import { type LoadOptions, loadSpec } from "./modules/index.js";
 import { Heap } from "./values/index.js";
 
 /*
- * Lists the combinations of `--each` for a module. To evaluate the set in `--each N=1..4`, it loads the module as with
- * `--const N=1..4`, and reads `N`. It evaluates no assumption.
+ * Lists the combinations of `--each` and `with N in …` for a module. To evaluate the set in `--each N=1..4`, it loads
+ * the module as with `--const N=1..4`, and reads `N`. It evaluates no assumption.
  */
+
+const AT_ONE_VALUE: Gap = {
+  code: "values not checked",
+  reason: "the saved search has only one of the configuration's several values",
+  repair: "Check again without the checkpoint.",
+};
+
+/** Compiles a module whose constants may have several values. `compile` takes all given constants. */
+export function withCombinations(
+  options: LoadOptions & ListingOptions & Pick<CompileTlaOptions, "isStored">,
+  compile: (constants: LoadOptions["constants"]) => TlaCompilation,
+): TlaCompilation {
+  const { name, text, config, constants, each, isStored } = options;
+  const blank = () => ({ model: undefined, models: [], source: new Source(name ?? "spec", text), diagnostics: [] });
+  const openOf = (sets: Combination) => Object.entries(sets).filter(([key]) => !Object.hasOwn(constants ?? {}, key));
+  // To TLC, the sets are comments.
+  const written = options.pluscal === "tlc" ? {} : readSets(config);
+  if (isStored && Object.keys(each ?? {}).length === 0) {
+    const stored = compile(constants);
+    if (written instanceof CallError || openOf(written).length === 0 || stored.model === undefined) return stored;
+    return { ...stored, model: { ...stored.model, misreadings: [...(stored.model.misreadings ?? []), AT_ONE_VALUE] } };
+  }
+  if (written instanceof CallError) return { ...blank(), diagnostics: [written.diagnostic] };
+  const open = openOf({ ...written, ...each });
+  if (open.length === 0) return compile(constants);
+
+  const combinations = listTlaCombinations(options, Object.fromEntries(open));
+  if ("diagnostics" in combinations) return { ...blank(), ...combinations };
+  if (options.isListing) return { ...blank(), combinations };
+  let compiled = compile(constants);
+  for (const values of compiled.model ? [] : combinations) {
+    compiled = compile({ ...constants, ...values });
+    if (!compiled.isAssumptionFalse) break;
+  }
+  return { ...compiled, model: compiled.model && { ...compiled.model, combinations }, combinations };
+}
+
+function readSets(config: LoadOptions["config"]): Combination | CallError {
+  try {
+    return parseSets(config);
+  } catch (error) {
+    if (error instanceof CallError) return error;
+    throw error;
+  }
+}
 
 /** `sets`: the text of a set for each constant. Each diagnostic has its source. */
 export function listTlaCombinations(options: LoadOptions, sets: Combination): readonly Combination[] | Refused {

@@ -5,10 +5,12 @@ import type { Renewed } from "../base/pluscal.js";
 import type { Source, Span } from "../base/source.js";
 import { locateDiagnostic } from "../base/sources/locate.js";
 import { findingOn } from "../engine/finding.js";
+import type { Combination } from "../engine/language/combinations.js";
 import type { Language } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import { type Remark, subjectOf } from "../engine/remark.js";
 import { gapsOfWarnings } from "../engine/remarks/gap.js";
+import { withCombinations } from "./combinations.js";
 import type { DataHost, SpecData } from "./core.js";
 import { defaultConfig, withOptionHints } from "./default-config.js";
 import { checkAssumptions } from "./engine/conditions.js";
@@ -49,6 +51,14 @@ export interface CompileTlaOptions
   readonly onPrint?: ((text: string) => void) | undefined;
 }
 
+/** The library does not export these options. */
+export interface ListingOptions {
+  /** Further sets of values, as of `--each`. */
+  readonly each?: Combination | undefined;
+  /** True if a model with `combinations` needs only these. */
+  readonly isListing?: boolean | undefined;
+}
+
 export interface TlaCompilation {
   /** Present exactly if no diagnostic is an error. */
   readonly model: Outline | undefined;
@@ -66,25 +76,39 @@ export interface TlaCompilation {
   readonly isAssumptionFalse?: boolean;
   /** Present if `model` has a translation of PlusCal that differs from its algorithm. Check both. */
   readonly renewed?: Renewed<TlaCompilation>;
+  /** Present if the configuration has `with N in …`. `model` has its own values, or else the first allowed ones. */
+  readonly combinations?: readonly Combination[];
 }
 
 /** Does the work of `compileTla`. The model gets this language. */
-export function compileWith(language: Language, text: string, options: CompileTlaOptions): TlaCompilation {
-  const {
-    findModule = () => undefined,
-    host,
-    isStored = false,
-    config = defaultConfig(text, options).config,
-  } = options;
-  const loaded = loadSpec({ ...options, text, findModule, config });
+export function compileWith(
+  language: Language,
+  text: string,
+  given: CompileTlaOptions & ListingOptions,
+): TlaCompilation {
+  const { findModule = () => undefined, config = defaultConfig(text, given).config } = given;
+  const options = { ...given, findModule, config };
+  return withCombinations({ ...options, text }, (constants) =>
+    compileVersions(language, text, { ...options, constants }),
+  );
+}
+
+type Options = CompileTlaOptions & Pick<LoadOptions, "config" | "findModule">;
+
+function compileVersions(language: Language, text: string, options: Options): TlaCompilation {
+  const { config, host, isStored = false } = options;
+  const loaded = loadSpec({ ...options, text });
   const needsOptions = loaded.spec === undefined && defaultEntriesOf(config) !== undefined;
   const diagnostics = needsOptions ? withOptionHints(loaded.diagnostics, text, options) : loaded.diagnostics;
   const compilation = compileLoaded(language, { ...loaded, diagnostics }, options);
   const doubts = new Map([...loaded.algorithms].flatMap(([file, { doubt }]) => (doubt ? [[file, doubt]] : [])));
   if (doubts.size === 0 || options.renewed !== undefined) return compilation;
   // Only the first of two checks prints and writes.
-  const quiet = { ...options, config, onPrint: undefined, host: host && withoutWrites(host) };
-  return withRenewed(compilation, doubts, isStored, (renewed) => compileWith(language, text, { ...quiet, renewed }));
+  const quiet = { ...options, onPrint: undefined, host: host && withoutWrites(host) };
+  const compileAnew = (renewed: readonly string[]) => compileVersions(language, text, { ...quiet, renewed });
+  const both = withRenewed(compilation, doubts, isStored, compileAnew);
+  const { model, renewed } = both;
+  return model && renewed ? { ...both, model: { ...model, differingAlgorithms: renewed.files } } : both;
 }
 
 function withoutWrites(host: DataHost): DataHost {
@@ -141,7 +165,13 @@ function compileLoaded(
       ...dataWarnings(spec, options.host),
     ];
     const misreadings = [...gapsOfWarnings(warnings), ...spec.moduleGaps];
-    const model = { ...modelOf(machine, classes), language, listSiblings: options.listSiblings, misreadings };
+    const model = {
+      ...modelOf(machine, classes),
+      language,
+      listSiblings: options.listSiblings,
+      misreadings,
+      configText: spec.input.config.text,
+    };
     return { ...refuse(warnings), model, ...data };
   } catch (error) {
     if (error instanceof Refusal) return refuse([error.diagnostic]);

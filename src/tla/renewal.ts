@@ -1,6 +1,6 @@
 /*
  * If a PlusCal algorithm and its translation differ, and nothing says which is meant, a model is compiled twice: with
- * the translation in the file, and with a new one. check/both-versions.ts joins the verdicts.
+ * the translation in the file, and with a new one. check/decide/decide.ts joins the verdicts.
  */
 import { type Diagnostic, warning } from "../base/diagnostic.js";
 import type { Renewed } from "../base/pluscal.js";

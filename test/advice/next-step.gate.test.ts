@@ -10,7 +10,7 @@ import { adviseOnSize } from "../../src/report/advice/large-search.js";
 import { describeUnfinishedTest } from "../../src/report/advice/unfinished-test.js";
 import { plain } from "../../src/report/style.js";
 import { wrapBriefly } from "../../src/report/verdict/basis.js";
-import { formatVerdictLines } from "../../src/report/verdict/lines.js";
+import { formatVerdictLines } from "../support/reports.js";
 import { modelOf } from "../support/spec.js";
 import { obeySymmetry } from "./obey-symmetry.js";
 

@@ -10,7 +10,7 @@ import { applyRepair } from "../../src/report/advice/suggestion.js";
 import { selectionOf } from "../../src/report/formats/format-result.js";
 import { strictStatusOfCheck } from "../../src/report/strict.js";
 import { plain } from "../../src/report/style.js";
-import { formatCheck } from "../../src/report/text.js";
+import { formatCheck } from "../support/reports.js";
 import { modelOf } from "../support/spec.js";
 
 async function run(model: Outline, options: CheckOptions = { engine: "reference" }) {

@@ -4,7 +4,7 @@ import { present } from "../../src/base/present.js";
 import { compile } from "../../src/index.js";
 import { strictStatusOfCheck } from "../../src/report/strict.js";
 import { plain } from "../../src/report/style.js";
-import { formatHeadline } from "../../src/report/verdict/headline.js";
+import { formatHeadline } from "../support/reports.js";
 
 const HEAD = `spec Vectors
 type Node = 1..2

@@ -8,7 +8,7 @@ import type { InternalOptions } from "../../src/check/options.js";
 import type { PausedSearch, Searching } from "../../src/check/running/pauses.js";
 import { undecidedResult } from "../../src/check/undecided-result.js";
 import { plain } from "../../src/report/style.js";
-import { formatCheck } from "../../src/report/text.js";
+import { formatCheck } from "../support/reports.js";
 import { modelOf } from "../support/spec.js";
 
 const model = modelOf("spec Counter  var n: int = 0  action Up { n += 1 }  invariant Low: n < 9");

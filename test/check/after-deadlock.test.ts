@@ -10,9 +10,9 @@ import { applyRepair } from "../../src/report/advice/suggestion.js";
 import { failsAsExpected } from "../../src/report/expected-result.js";
 import { selectionOf } from "../../src/report/formats/format-result.js";
 import { plain } from "../../src/report/style.js";
-import { formatCheck } from "../../src/report/text.js";
 import { firstTraceOf } from "../../src/report/titled-traces.js";
 import { byGroup } from "../support/remarks.js";
+import { formatCheck } from "../support/reports.js";
 import { modelOf } from "../support/spec.js";
 
 const flood = (forwards: boolean): string => `spec Flood

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import { crashVariant } from "../../src/doubts/crashes/variants.js";
 import { plain } from "../../src/report/style.js";
-import { formatHeadline } from "../../src/report/verdict/headline.js";
+import { formatHeadline } from "../support/reports.js";
 import { modelOf } from "../support/spec.js";
 
 const specOf = (body: string, rest = "") =>

@@ -4,11 +4,11 @@ import { present } from "../../src/base/present.js";
 import type { InternalOptions, Progress } from "../../src/check/options.js";
 import { formatReport } from "../../src/index.js";
 import { plain } from "../../src/report/style.js";
-import { formatVerdictLines } from "../../src/report/verdict/lines.js";
 import type { Snapshot } from "../../src/search/packed/checkpoint.js";
 import { restored, type Saved } from "../support/checkpoints.js";
 import { checkThenWalk } from "../support/random-runs.js";
 import { byGroup } from "../support/remarks.js";
+import { formatVerdictLines } from "../support/reports.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../support/spec.js";
 

@@ -9,13 +9,12 @@ import type { Outline } from "../../src/engine/outline.js";
 import { subjectOf } from "../../src/engine/remark.js";
 import { compileTla } from "../../src/languages/tla/index.js";
 import { compileAnyFile } from "../../src/node/compile-file.js";
-import { formatSimulation } from "../../src/report/simulation.js";
 import { plain } from "../../src/report/style.js";
-import { formatCheck } from "../../src/report/text.js";
 import { rewriteModule } from "../../src/tla/pluscal/rewrite.js";
 import { moduleOf } from "../support/branch-notes.js";
 import { checkThenWalk } from "../support/random-runs.js";
 import { byGroup } from "../support/remarks.js";
+import { formatCheck, formatSimulation } from "../support/reports.js";
 import { modelOf } from "../support/spec.js";
 
 /** Returns the names in the findings, then those in the notes in parentheses. */

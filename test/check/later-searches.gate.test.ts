@@ -10,12 +10,12 @@ import { checkFile } from "../../src/node/check-file.js";
 import { strictStatusOf } from "../../src/report/remarks/levels.js";
 import { remarksOf } from "../../src/report/remarks/remarks.js";
 import { plain } from "../../src/report/style.js";
-import { formatVerdictLines } from "../../src/report/verdict/lines.js";
 import type { Snapshot } from "../../src/search/packed/checkpoint.js";
 import { restored, type Saved } from "../support/checkpoints.js";
 import { useCountingClock } from "../support/clock.js";
 import { temporaryFolder } from "../support/files.js";
 import { byGroup } from "../support/remarks.js";
+import { formatVerdictLines } from "../support/reports.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../support/spec.js";
 

@@ -5,10 +5,9 @@ import { listOmissions } from "../../src/check/ask-doubts.js";
 import { simulate } from "../../src/check/simulation/simulate.js";
 import { subjectOf } from "../../src/engine/remark.js";
 import { compileTla } from "../../src/languages/tla/index.js";
-import { formatVerdict } from "../../src/report/simulation.js";
 import { plain } from "../../src/report/style.js";
-import { formatHeadline } from "../../src/report/verdict/headline.js";
 import { byGroup } from "../support/remarks.js";
+import { formatHeadline, formatVerdict } from "../support/reports.js";
 import { modelOf } from "../support/spec.js";
 
 const BASE = String.raw`EXTENDS Naturals

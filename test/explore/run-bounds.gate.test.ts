@@ -12,7 +12,7 @@ import { modelOf } from "../support/spec.js";
 
 async function boundsOf(text: string): Promise<string[] | undefined> {
   const model = modelOf(text);
-  const result = (await followRun("r", model, {}, new AbortController().signal)) as CheckResult;
+  const { result } = (await followRun("r", model, {}, new AbortController().signal)) as { result: CheckResult };
   expect(result.run?.misfit).toBeUndefined();
   return listLeastBounds(model, present(result.claims.at(-1)?.trace))?.map(formatBounds);
 }

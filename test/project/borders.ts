@@ -56,6 +56,11 @@ export const BORDERS: readonly Border[] = [
     to: /^(typed|search|agenda|languages)\b/,
     reason: "the page shows data, and only its worker checks",
   },
+  {
+    from: /^(?!check\/decide\/|cli\/(trace|each\/check-each)\.|library-reports\.|explorer\/worker\/check\.)/,
+    to: /^check\/decide\/recall\b/,
+    reason: "a new verdict comes from `decide`, and only a stored one is recalled",
+  },
   // Two engines that agree prove nothing if one uses the other.
   { from: /^typed\/interpreter\//, to: /^typed\/compiler\//, reason: "the two engines are independent" },
   { from: /^typed\/compiler\//, to: /^typed\/interpreter\//, reason: "the two engines are independent" },

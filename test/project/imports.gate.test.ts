@@ -65,6 +65,7 @@ describe("imports", () => {
     ["explorer/table/grid.tsx", "../../src/languages.js"],
     ["explorer/worker/check.ts", "../../src/languages/tla/index.js"],
     ["explorer/worker/check.ts", "node:fs"],
+    ["src/lab/grade.ts", "../check/decide/recall.js"],
     ["src/agenda/check.ts", "../steps/language.js"],
     ["src/check/caveats.ts", "../agenda/work.js"],
     ["src/pictures/text.ts", "../typed/values/value.js"],

@@ -3,8 +3,8 @@ import { Source } from "../../src/base/source.js";
 import { refuseOrder } from "../../src/prove/encode/errors.js";
 import { notFair } from "../../src/prove/progress/rule/errors.js";
 import { prove } from "../../src/prove/prove.js";
-import { formatProof } from "../../src/prove/report/text.js";
 import { plain } from "../../src/report/style.js";
+import { formatProof } from "../support/proof-reports.js";
 import { AMPLE_SECONDS, testSolver } from "./support.js";
 
 /* Obeys the hints of the prover on specs with a bug, as test/advice/before-search.gate.test.ts does. */

@@ -6,10 +6,9 @@ import { encode } from "../../src/prove/encode/encode.js";
 import { compareEncoding } from "../../src/prove/guard/compare.js";
 import { Problem } from "../../src/prove/problem.js";
 import { prove } from "../../src/prove/prove.js";
-import { formatProofJson } from "../../src/prove/report/json.js";
-import { formatProof } from "../../src/prove/report/text.js";
 import type { Solver } from "../../src/prove/solver/session.js";
 import { plain } from "../../src/report/style.js";
+import { formatProof, formatProofJson } from "../support/proof-reports.js";
 import { AMPLE_SECONDS, ample, testSolver } from "./support.js";
 
 const solver = await testSolver();

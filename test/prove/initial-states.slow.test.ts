@@ -2,12 +2,12 @@ import { describe, expect, it } from "vitest";
 import { compileTla } from "../../src/languages/tla/index.js";
 import { Problem } from "../../src/prove/problem.js";
 import { prove } from "../../src/prove/prove.js";
-import { formatProof } from "../../src/prove/report/text.js";
 import { formatValues } from "../../src/prove/report/verdicts.js";
 import { proofTable } from "../../src/prove/table/proof-table.js";
 import { proveTla } from "../../src/prove/tla/prove-tla.js";
 import { plain } from "../../src/report/style.js";
 import type { TlaModel } from "../../src/tla/engine/model.js";
+import { formatProof } from "../support/proof-reports.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { AMPLE_SECONDS, testSolver } from "./support.js";
 

@@ -6,9 +6,9 @@ import { Deadline } from "../../src/prove/deadline.js";
 import type { ProofOptions } from "../../src/prove/options.js";
 import { Problem } from "../../src/prove/problem.js";
 import { prove } from "../../src/prove/prove.js";
-import { formatProof } from "../../src/prove/report/text.js";
 import type { ProofResult } from "../../src/prove/result.js";
 import { plain } from "../../src/report/style.js";
+import { formatProof } from "../support/proof-reports.js";
 import { AMPLE_SECONDS, testSolver } from "./support.js";
 
 const solver = await testSolver();

@@ -4,11 +4,11 @@ import { OutOfTime } from "../../src/prove/deadline.js";
 import { Problem } from "../../src/prove/problem.js";
 import { prove } from "../../src/prove/prove.js";
 import { cutShort } from "../../src/prove/report/partial-result.js";
-import { formatProof } from "../../src/prove/report/text.js";
 import type { ProofProgress, ProofResult } from "../../src/prove/result.js";
 import type { Solver } from "../../src/prove/solver/session.js";
 import { proveTla } from "../../src/prove/tla/prove-tla.js";
 import { plain } from "../../src/report/style.js";
+import { formatProof } from "../support/proof-reports.js";
 import { moduleOf } from "./finite/support.js";
 import { AMPLE_SECONDS, testSolver } from "./support.js";
 

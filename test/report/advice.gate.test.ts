@@ -7,7 +7,7 @@ import { adviseOnModel, listAdvice } from "../../src/report/advice/after-check.j
 import { applyRepair } from "../../src/report/advice/suggestion.js";
 import { selectionOf } from "../../src/report/formats/format-result.js";
 import { plain } from "../../src/report/style.js";
-import { formatCheck } from "../../src/report/text.js";
+import { formatCheck } from "../support/reports.js";
 import { modelOf } from "../support/spec.js";
 
 const run = (model: Outline) => check(model, { engine: "reference" });

@@ -6,7 +6,7 @@ import { formatJson } from "../../src/report/formats/json.js";
 import { formatMermaid } from "../../src/report/formats/mermaid.js";
 import { plain } from "../../src/report/style.js";
 import { listTraces } from "../../src/report/titled-traces.js";
-import { formatVerdictLines } from "../../src/report/verdict/lines.js";
+import { formatVerdictLines } from "../support/reports.js";
 
 const resultOf = (text: string, engine: "reference" | "generated") => {
   const { model } = compile(text, { name: "waits.steps" });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import { plain } from "../../src/report/style.js";
-import { formatCheck } from "../../src/report/text.js";
+import { formatCheck } from "../support/reports.js";
 import { modelOf } from "../support/spec.js";
 
 test("the report lists five branches that are never taken, and `full` lists all", async () => {

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import { compile } from "../../src/index.js";
 import { plain } from "../../src/report/style.js";
-import { formatCheck } from "../../src/report/text.js";
+import { formatCheck } from "../support/reports.js";
 
 const options = {
   style: plain,

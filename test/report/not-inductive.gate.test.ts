@@ -2,9 +2,8 @@ import { expect, it } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
 import { plain } from "../../src/report/style.js";
-import { formatHeadline } from "../../src/report/verdict/headline.js";
-import { formatVerdictLines } from "../../src/report/verdict/lines.js";
 import { compile } from "../../src/steps/compile.js";
+import { formatHeadline, formatVerdictLines } from "../support/reports.js";
 
 const EVEN = `spec Even
 var n: 0..9 = 0

@@ -4,7 +4,7 @@ import type { CheckOptions } from "../../src/check/options.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { compile } from "../../src/index.js";
 import { plain } from "../../src/report/style.js";
-import { formatCheck } from "../../src/report/text.js";
+import { formatCheck } from "../support/reports.js";
 
 const asked = { expectedToFail: new Set<string>(), isSelectedByName: true };
 const options = { ...asked, style: plain, source: undefined, hasWitnesses: false, strict: false };

@@ -2,21 +2,22 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
-import { Versions } from "../../src/check/both-versions.js";
+import { CHECKS } from "../../src/check/decide/checks.js";
+import { recall } from "../../src/check/decide/recall.js";
 import { joinResults } from "../../src/check/monitor/join-results.js";
 import { withoutRemarksOn, withRemarksOfOther } from "../../src/check/outcome/carry-remarks.js";
-import { status } from "../../src/cli/exit-status.js";
+import { exitStatusOf } from "../../src/cli/exit-status.js";
 import { withRemarks } from "../../src/engine/remark.js";
 import { check, compile, formatReport, remarksOf, simulate } from "../../src/index.js";
 import { type Run, saveRun } from "../../src/node/saved-run.js";
 import { formatInduction } from "../../src/report/induction.js";
 import { formatStrictLines, strictStatusOfCheck } from "../../src/report/strict.js";
 import { plain } from "../../src/report/style.js";
-import { formatHeadline } from "../../src/report/verdict/headline.js";
 import { runInProcess, traceInProcess } from "../stored/trace-in-process.js";
 import { temporaryFolder } from "../support/files.js";
 import { inventRemark, inventRemarks, STRICT_STATUSES } from "../support/invented-remarks.js";
 import { byGroup } from "../support/remarks.js";
+import { formatHeadline } from "../support/reports.js";
 import { violations } from "../support/schema.js";
 
 async function checkFlip(claim: string) {
@@ -42,7 +43,9 @@ describe.each(Object.entries(STRICT_STATUSES))("an invented remark of the level 
   it("is in the reports of a check and of induction", () => {
     expect(remarksOf(released)).toEqual([remark]);
     expect(formatReport(released, { model })).toContain(remark.message);
-    expect(formatInduction(result, present(result.claims[1]), { style: plain, source })).toContain(remark.message);
+    expect(formatInduction(recall(result), present(result.claims[1]), { style: plain, source })).toContain(
+      remark.message,
+    );
     const document = JSON.parse(formatReport(released, { model, format: "json" }));
     expect(document).toMatchObject({ status: "holds", remarks: [inJson] });
     expect(violations("check", document)).toEqual([]);
@@ -52,7 +55,7 @@ describe.each(Object.entries(STRICT_STATUSES))("an invented remark of the level 
     const headline = formatHeadline(result, plain);
     expect(headline.includes(remark.message)).toBe(level !== "note" && level !== "assumption");
     expect(headline.includes("every reachable state")).toBe(level !== "doubt");
-    expect(status[strictStatusOfCheck(result, [])]).toBe(strict);
+    expect(exitStatusOf(recall({ status: strictStatusOfCheck(result, []) }))).toBe(strict);
     expect(formatStrictLines(result, [], plain)).toHaveLength(strict === 0 ? 0 : 1);
   });
 
@@ -94,11 +97,8 @@ describe("remarks", () => {
   });
 
   it("of a PlusCal algorithm reach the result of its translation", () => {
-    const results = [clean, withRemarks(clean, [inventRemark("open", ["Low"])])];
-    const renewed = { compilation: {}, files: [], excusedFaults: [] };
-    const versions = new Versions<object>({ renewed });
-    for (const _ of versions) versions.add(present(results.shift()));
-    const { result } = versions.join();
+    const ofAlgorithm = withRemarks(clean, [inventRemark("open", ["Low"])]);
+    const result = present(CHECKS.versions).join(clean, ofAlgorithm, { isRenewed: false, seconds: undefined });
     expect(remarksOf(result)).toMatchObject([{ level: "open", message: expect.stringContaining("in the algorithm") }]);
   });
 

@@ -5,7 +5,7 @@ import type { CheckOptions } from "../../src/check/options.js";
 import { compileTla } from "../../src/languages/tla/index.js";
 import { selectionOf } from "../../src/report/formats/format-result.js";
 import { plain } from "../../src/report/style.js";
-import { formatCheck } from "../../src/report/text.js";
+import { formatCheck } from "../support/reports.js";
 import { modelOf } from "../support/spec.js";
 
 async function reportOf(text: string, options: CheckOptions = {}): Promise<string> {

@@ -4,7 +4,8 @@ import { findingOn } from "../../src/engine/finding.js";
 import type { Cut } from "../../src/engine/result.js";
 import { formatDuration, groupDigits, joinWords } from "../../src/report/phrases.js";
 import { coloured, plain } from "../../src/report/style.js";
-import { formatCheck, type ReportOptions } from "../../src/report/text.js";
+import type { ReportOptions } from "../../src/report/text.js";
+import { formatCheck } from "../support/reports.js";
 import { claim, generalsResult, generalsTrace, mutexTrace, result, step } from "../support/results.js";
 
 const options: ReportOptions = {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../src/agenda/check.js";
+import { recall } from "../../src/check/decide/recall.js";
 import type { CheckOptions } from "../../src/check/options.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { compile, Source } from "../../src/index.js";
@@ -8,8 +9,8 @@ import { formatJson } from "../../src/report/formats/json.js";
 import { formatMermaid } from "../../src/report/formats/mermaid.js";
 import { formatInduction } from "../../src/report/induction.js";
 import { plain } from "../../src/report/style.js";
-import { formatCheck } from "../../src/report/text.js";
 import { listTraces } from "../../src/report/titled-traces.js";
+import { formatCheck } from "../support/reports.js";
 
 const asked = { expectedToFail: new Set<string>(), isSelectedByName: true };
 const options = { ...asked, style: plain, full: false, source: undefined, hasWitnesses: false, strict: false };
@@ -235,7 +236,7 @@ describe("induction", () => {
     const result = await resultOf(spec, { claims: [name], induct: {}, ...more });
     const claim = result.claims.find((each) => each.name === name);
     if (claim === undefined) throw new Error("there is no such claim");
-    return formatInduction(result, claim, { style: plain, full: false, source: undefined });
+    return formatInduction(recall(result), claim, { style: plain, full: false, source: undefined });
   };
 
   it("is reported as base case and inductive step", async () => {

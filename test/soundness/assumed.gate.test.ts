@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
+import { recall } from "../../src/check/decide/recall.js";
 import type { CheckOptions, InternalOptions } from "../../src/check/options.js";
 import { assumedBy, remarksOnAssumed } from "../../src/engine/assumed.js";
 import type { CheckResult } from "../../src/engine/result.js";
@@ -63,7 +64,7 @@ describe("a full mailbox", () => {
         action A { when x == 1 and c != []  send true to c  x := 2 }
         inductive invariant I: x != 2`),
     );
-    expect(formatInduction(result, present(result.claims[1]), { style: plain, source: undefined })).toContain(
+    expect(formatInduction(recall(result), present(result.claims[1]), { style: plain, source: undefined })).toContain(
       "c (max 1) is full",
     );
   });

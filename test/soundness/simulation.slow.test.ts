@@ -1,12 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { type SimulateOptions, simulate } from "../../src/check/simulation/simulate.js";
-import { formatSimulation, hasNoInitialState } from "../../src/report/simulation.js";
+import { hasNoInitialState } from "../../src/report/simulation.js";
 import { plain } from "../../src/report/style.js";
 import { CompiledWalker } from "../../src/search/walk/compiled-walker.js";
 import { Walk } from "../../src/search/walk/random-walk.js";
 import { walkCode } from "../../src/search/walk/walk-code.js";
 import { compileModel } from "../../src/typed/compiler/compile.js";
 import { programOf } from "../../src/typed/interpreter/semantics/program.js";
+import { formatSimulation } from "../support/reports.js";
 import { modelOf } from "../support/spec.js";
 
 const counter = "spec T\nvar x: 0..9 = 0\naction Up { x := (x + 1) mod 10 }\n";

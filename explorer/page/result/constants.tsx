@@ -10,13 +10,15 @@ export function Constants({ session }: { readonly session: Session }) {
   // With an error there, the spec has no constants; those that were typed in can still be corrected.
   const listed = constants.length > 0 ? constants : Object.entries(typed).map(([name, value]) => ({ name, value }));
   if (listed.length + combinations.length === 0) return null;
-  const isListed = ([name, value]: readonly [string, string]): boolean =>
-    typed[name] === value || listed.some((each) => each.name === name && each.value === value);
-  const current = combinations.findIndex((values) => Object.entries(values).every(isListed));
+  const current = combinations.findIndex((values) =>
+    Object.entries(values).every(([name, value]) => typed[name] === value),
+  );
+  const others = Object.entries(typed).filter(([name]) => !Object.hasOwn(combinations[0] ?? {}, name));
+  const isEach = others.length === Object.keys(typed).length;
   const set = (name: string, value: string): void => {
     if (value === listed.find((each) => each.name === name)?.value) return;
-    const { [name]: _, ...others } = typed;
-    void session.configure({ constants: value.trim() === "" ? others : { ...others, [name]: value } });
+    const { [name]: _, ...rest } = typed;
+    void session.configure({ constants: value.trim() === "" ? rest : { ...rest, [name]: value } });
   };
   return (
     <form class="constants" aria-label="Constants" onSubmit={(event) => event.preventDefault()}>
@@ -46,18 +48,25 @@ export function Constants({ session }: { readonly session: Session }) {
       </details>
       {combinations.length > 0 && (
         <label>
-          The model has several values. The result is only about{" "}
+          The model has several values. Check{" "}
           <select
             onChange={({ currentTarget }) =>
-              session.configure({ constants: { ...typed, ...combinations[currentTarget.selectedIndex] } })
+              session.configure({
+                constants: { ...Object.fromEntries(others), ...combinations[currentTarget.selectedIndex - 1] },
+              })
             }
           >
+            <option selected={isEach}>each value</option>
             {combinations.map((values, at) => (
               <option key={formatCombination(values)} selected={at === current}>
                 {formatCombination(values)}
               </option>
             ))}
-            {current < 0 && <option selected>the values above</option>}
+            {current < 0 && !isEach && (
+              <option selected disabled>
+                the values above
+              </option>
+            )}
           </select>
         </label>
       )}

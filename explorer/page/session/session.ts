@@ -230,11 +230,14 @@ export class Session {
     clearTimeout(timer);
     if (outcomes === undefined) return;
     const run = this.run.peek();
-    const other = run.kind === "done" && run.report.errors === undefined ? run.report.ofOtherVersion : undefined;
-    if (other === undefined || spec !== this.spec.peek())
+    const other = run.kind === "done" && run.report.errors === undefined ? run.report.ofOther : undefined;
+    const isPlaying = this.isPlaying.peek();
+    if (other === undefined || spec !== this.spec.peek() || (isPlaying && this.path.peek().length > 1))
       return this.#showResult(spec, outcomes).catch(this.reportError);
-    this.spec.value = { ...spec, isRenewed: !spec.isRenewed };
-    await this.check(seconds, other, isHintWanted);
+    this.spec.value = { ...spec, ...other.shown };
+    const checking = this.check(seconds, other.result, isHintWanted);
+    this.isPlaying.value = isPlaying;
+    await checking;
   }
 
   /** Ends a game, and shows the verdict with its trace or run. A running check shows its result by itself. */

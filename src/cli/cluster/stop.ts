@@ -35,7 +35,7 @@ export async function runStop(
       if (what === "stop") writeOut("The search is stopped. The same `everystep check` continues it.\n");
       else writeOut(`Removed ${pluralize(await removeFiles(store, folders), "file")}.\n`);
     });
-    return status.holds;
+    return status.done;
   } finally {
     connection?.redis.disconnect();
   }

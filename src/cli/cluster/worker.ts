@@ -43,7 +43,7 @@ export async function runWorker(flags: WorkerFlags): Promise<ExitStatus> {
     await new WorkerProcess(flags, connection, store, end).run();
     if (typeof end.signal.reason !== "string") throw end.signal.reason;
     writeError(`${end.signal.reason}\n`);
-    return status.holds;
+    return status.done;
   } finally {
     connection.redis.disconnect();
     // Connections that are being restored would keep the process alive.

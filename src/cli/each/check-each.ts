@@ -4,26 +4,28 @@ import { formatCommand } from "../../base/advised-command.js";
 import { formatBounds } from "../../base/bounds.js";
 import { isError } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
-import { mix } from "../../engine/draws.js";
-import {
-  allExcluded,
-  type Combination,
-  combinationError,
-  listAssignments,
-} from "../../engine/language/combinations.js";
+import { recall } from "../../check/decide/recall.js";
+import { type Journal, type Outcome, type Row, type Turn, takeTurns } from "../../check/decide/turns.js";
+import { type Combination, combinationError, listAssignments } from "../../engine/language/combinations.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import { describeExclusion, inputsOf } from "../../node/compile-file.js";
-import { FileCheck, type Host } from "../../node/file-check.js";
+import { FileCheck, type Host, seedOfTurn } from "../../node/file-check.js";
 import { refuseOutput, SAVED_RUN } from "../../node/outputs.js";
 import { toDiagnosticJson } from "../../report/diagnostics.js";
 import type { CombinationJson, EachDocument } from "../../report/formats/each-json.js";
 import { formatJson } from "../../report/formats/json.js";
 import { joinBlocks } from "../../report/phrases.js";
 import { sanitize, widthOf } from "../../report/printable-text.js";
-import { type Warning, withoutAccepted } from "../../report/remarks/of-warnings.js";
+import { acceptingTextOf } from "../../report/remarks/of-tests.js";
+import { withoutAccepted } from "../../report/remarks/of-warnings.js";
 import { strictStatusOfCheck } from "../../report/strict.js";
-import { formatCombinationLine, formatOtherVerdicts, nameOf } from "../../report/verdict/combinations.js";
+import {
+  type CheckedCombination,
+  formatCombinationLine,
+  formatOtherVerdicts,
+  nameOf,
+} from "../../report/verdict/combinations.js";
 import {
   type CheckCommand,
   host,
@@ -36,28 +38,30 @@ import {
   seedOf,
 } from "../check.js";
 import { onPrint, printDiagnostics } from "../compile-file.js";
-import { type ExitStatus, status } from "../exit-status.js";
+import { type ExitStatus, exitStatusOf, status } from "../exit-status.js";
 import { acceptColumns } from "../figures.js";
 import { formatEarlyFailures, ProgressLine } from "../progress.js";
 import { Interrupt } from "../supervisor/interrupt.js";
 import { supervisor } from "../supervisor/supervision.js";
+import { continueAfterReport, send, termination } from "../supervisor/supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "../terminal.js";
-import { type Outcome, type Row, type Turn, takeTurns } from "./turns.js";
 
 /*
  * `everystep check lock.steps --each N=1..4`, and the check of a model with `N in 1..4`. It checks each combination as
  * `--const N=…` would, prints a line for it, and then the whole report of the first failure.
  */
 
-interface CheckOutcome extends Outcome, Omit<CombinationJson, "constants" | "status" | "seconds"> {
-  readonly result?: CheckResult;
-  readonly warnings?: readonly Warning[];
+interface Details
+  extends Omit<CombinationJson, "constants" | "status" | "seconds">,
+    Pick<CheckedCombination, "result" | "warnings" | "isInDoubt">,
+    Pick<Outcome, "isOutOfTime"> {
   /** True if the result is that of the algorithm of a PlusCal file. */
   readonly isRenewed?: boolean;
 }
 
+type CheckOutcome = Outcome & Details;
+
 const OF_ONE_SEARCH = ["checkpoint", "profile", "cluster", "store", "machines", "partitions"] as const;
-const WORST_FIRST = ["error", "fails", "incomplete", "not checked"] as const;
 
 export async function checkEach({ file, combinations }: SeveralChecks, command: CheckCommand): Promise<ExitStatus> {
   const option = OF_ONE_SEARCH.find((name) => command[name] !== undefined);
@@ -73,19 +77,18 @@ export async function checkEach({ file, combinations }: SeveralChecks, command: 
   const checks = new Checks(file, command, interrupt.signal);
   const { time: seconds, hunt: isHunt, continue: mayContinue } = command;
   const policy = { seconds, isHunt, mayContinue, signal: interrupt.signal };
-  const taking = takeTurns(combinations, policy, (turn) => checks.take(turn), printRow);
-  const rows = await taking.finally(() => interrupt.release());
+  const taking = takeTurns(combinations, policy, (turn) => checks.take(turn), journalOf(printRow));
+  const decided = await taking.finally(() => interrupt.release());
+  const { rows } = decided;
   const all = rows.map(flatten);
-  if (all.every((each) => each.status === "skipped")) throw allExcluded();
-  const worst = WORST_FIRST.find((name) => all.some((each) => each.status === name)) ?? "holds";
-  const verdict = worst === "not checked" ? "incomplete" : worst;
+  const verdict = all.some((each) => each.status === "error") ? "error" : decided.status;
 
   // The report of the first failure, or the document.
   const failed = rows.find(({ outcome }) => outcome?.status === "fails");
   const searched = failed && (await checks.recall(failed));
   let ofReport: ExitStatus | undefined;
   if (command.format === "json") {
-    const listed = all.map(({ result, warnings, isOutOfTime, isRenewed, ...json }) => json);
+    const listed = all.map(({ result, warnings, isInDoubt, isOutOfTime, isRenewed, ...json }) => json);
     const head = { format: "everystep-each", version: 1, file, status: verdict } as const;
     const document: EachDocument = { ...head, seed: isHunt ? seedOf(command) : undefined, combinations: listed };
     writeOut(`${JSON.stringify(document, undefined, 2)}\n`);
@@ -102,10 +105,22 @@ export async function checkEach({ file, combinations }: SeveralChecks, command: 
   print(`\n${joinBlocks([closing])}`);
   if (failed === undefined && (command.out !== undefined || (!isText && command.format !== "json")))
     writeError("No combination fails, so there is no trace to show or save.\n");
-  return verdict === "error" || ofReport === status.wrong ? status.wrong : status[verdict];
+  return verdict === "error" || ofReport === status.wrong ? status.wrong : exitStatusOf(decided);
 }
 
-function flatten({ values, outcome, seconds }: Row<CheckOutcome>) {
+/** The main thread keeps the rows. */
+function journalOf(onFinal: (row: Row<CheckOutcome>) => void): Journal<CheckOutcome> {
+  return {
+    kept: termination()?.rows as Journal<CheckOutcome>["kept"],
+    keep: (at, row) => send({ kind: "row", at, row }),
+    termination,
+    onBegin: (seconds) => send({ kind: "begun", seconds, isResumed: false }),
+    onGoOn: continueAfterReport,
+    onFinal,
+  };
+}
+
+function flatten({ values, outcome, seconds }: Row<CheckOutcome>): Details & Omit<CombinationJson, "check"> {
   return { constants: values, ...outcome, status: outcome?.status ?? ("not checked" as const), seconds };
 }
 
@@ -126,9 +141,7 @@ class Checks {
 
   async take({ values, turns, outcome: before, beginSearch }: Turn<CheckOutcome>): Promise<CheckOutcome> {
     const { command, signal } = this;
-    // A hunt starts anew in each turn, so the same seed would repeat its work.
-    const first = seedOf(command);
-    const seed = command.hunt && turns > 0 ? mix(present(first), turns) >>> 0 : first;
+    const seed = command.hunt ? seedOfTurn(seedOf(command), turns) : seedOf(command);
     const check = await this.#open(values, seed);
     const compiled = await check.compile();
     const { model, diagnostics, source } = compiled;
@@ -156,15 +169,24 @@ class Checks {
     if (before && earlier?.status === "fails" && !withoutPassed(latest, passedIn(earlier)))
       return { ...before, isOutOfTime: isCut };
     const summed = earlier && { ...withCountsOf(latest, earlier), seconds: latest.seconds + earlier.seconds };
-    const result = summed ? withNewFailures(summed, earlier, searched) : latest;
+    const result = summed ? recall(withNewFailures(summed, earlier, searched)) : latest;
     const warnings = withoutAccepted(diagnostics, command.pluscal);
-    const verdict = command.strict ? strictStatusOfCheck(result, warnings) : result.status;
+    const strictly = strictStatusOfCheck(result, warnings, acceptingTextOf(searched));
+    const verdict = command.strict ? strictly : result.status;
     const { result: shown } = await runOf({ result, compilation });
     const json = command.format === "json" ? formatJson(shown, compilation.source, undefined, warnings) : undefined;
     const [isOutOfTime, isRenewed] = [isCut && (goesOn || verdict === "incomplete"), compilation !== compiled];
     const document = json && JSON.parse(json);
     const found = { result: shown, warnings: warnings.map(({ code, message }) => ({ code, message })) };
-    return { status: verdict, ...found, isOutOfTime, isRenewed, check: document, command: again };
+    return {
+      ...recall({ status: verdict }),
+      ...found,
+      isInDoubt: strictly === "fails",
+      isOutOfTime,
+      isRenewed,
+      check: document,
+      command: again,
+    };
   }
 
   /** Compiles a combination again for its report, because a row has only plain data. */

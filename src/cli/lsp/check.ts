@@ -1,7 +1,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
 import { present } from "../../base/present.js";
-import { Versions } from "../../check/both-versions.js";
+import { CHECKS } from "../../check/decide/checks.js";
+import { decide } from "../../check/decide/decide.js";
 import { languageOfFile } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Progress } from "../../index.js";
@@ -52,9 +53,8 @@ export async function runEditorCheck(path: string, { uri, model, root, workers }
       supervisor,
       onProgress: (now: Progress) => progress.show(now),
     };
-    const versions = new Versions(compiled);
-    for (const { model: each } of versions) versions.add(await checkWithin(present(each), options, { workers }));
-    const { result, compilation } = versions.join();
+    const run = (each: Outline) => checkWithin(each, options, { workers });
+    const { result, compilation } = await decide(compiled, CHECKS, { run });
     const report = reportOf(
       result,
       present(compilation.model),
@@ -67,7 +67,7 @@ export async function runEditorCheck(path: string, { uri, model, root, workers }
       resolve(file.path),
     ]);
     print({ ...report, dataFiles });
-    return status.holds;
+    return status.done;
   } finally {
     progress.clear();
     interrupt.release();

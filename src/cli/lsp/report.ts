@@ -1,5 +1,6 @@
 import type { Diagnostic, DiagnosticRelatedInformation } from "vscode-languageserver/node";
 import type { Span } from "../../base/source.js";
+import type { Decided } from "../../check/decide/decision.js";
 import { assumedBy, describeAssumed } from "../../engine/assumed.js";
 import { isRequested } from "../../engine/cut.js";
 import { asLabelStep } from "../../engine/label-step.js";
@@ -43,7 +44,7 @@ const MAX_STEPS = 200;
 
 /** @param uri the document of the spec */
 export function reportOf(
-  result: CheckResult,
+  result: Decided<CheckResult>,
   model: Outline,
   spec: ExplorerSpec,
   uri: string,
@@ -76,7 +77,7 @@ function firstTrace({ faults, claims }: CheckResult, model: Outline): Trace | un
 }
 
 /** `✓ Holds — 765 states in 0.1 s`, `✗ Fails: Two — 12 states in 4 ms` */
-function textOf(result: CheckResult, hasPassed: boolean, warnings: readonly Warning[]): string {
+function textOf(result: Decided<CheckResult>, hasPassed: boolean, warnings: readonly Warning[]): string {
   const headline = formatHeadline(result, plain, { warnings }).replace(/: every reachable state[^.]*/, "");
   const [verdict, ...caveats] = headline.replace(/\.$/, "").split(". ");
   const sign = hasPassed ? "✓" : result.status === "incomplete" ? "?" : "✗";

@@ -88,7 +88,7 @@ export async function runGrade(path: string, paths: readonly string[], flags: Gr
     if (seconds !== undefined && answers.length === 0) return reportLab(path, seconds, command);
     const rows = await report(path, submissions, pending, command);
     if (rows.every((row) => row.status === "missing")) throw noAnswers(answers);
-    return rows.every((row) => row.status === "right") ? status.holds : status.fails;
+    return rows.every((row) => row.status === "right") ? status.done : status.fails;
   } finally {
     pool.close();
   }
@@ -117,14 +117,14 @@ function writeHandout(lab: Lab, output: string | undefined): ExitStatus {
   }
   if (output === undefined) {
     writeOut(text);
-    return status.holds;
+    return status.done;
   }
   // An earlier handout cannot be distinguished from an answer.
   const existing = attempt(() => statSync(output));
   if (existing?.isFile() && existing.size > 0 && attempt(() => readFileSync(output, "utf8")) !== text)
     throw fileExists(output);
   writeOutput(output, text);
-  return status.holds;
+  return status.done;
 }
 
 async function gradeIn(pool: ProcessPool<GradeJob, Verdict>, job: GradeJob, command: GradeCommand): Promise<Graded> {
@@ -194,7 +194,7 @@ function reportLab(path: string, seconds: number, { format, output }: GradeComma
   if (output === undefined) writeOut(document);
   else writeOutput(output, document);
   if (output !== undefined || format !== "table") writeError(text);
-  return status.holds;
+  return status.done;
 }
 
 /** Waits for the rows, and writes the report. The table appears row by row. */

@@ -56,7 +56,7 @@ export async function runMutate(path: string, command: MutateCommand): Promise<E
     const original = originalOf(first);
     if (original.status === "wrong") throw wrongOriginal(path, original);
     if (original.status !== "checked") {
-      writeError(`The check of the original did not end, so there is no result: ${sanitize(original.reason)}.\n`);
+      writeError(`The original has no verdict, so there is no result: ${sanitize(original.reason)}.\n`);
       return status.incomplete;
     }
     const { baselines } = original;
@@ -89,7 +89,7 @@ export async function runMutate(path: string, command: MutateCommand): Promise<E
     writeOut(isJson ? formatMutationJson(report) : formatMutationReport(report, styleFor(process.stdout)));
     const totals = totalsOf(report.tried);
     if (totals.unnoticed > 0) return status.fails;
-    return totals.undecided + totals["not checked"] > 0 || totals.noticed === 0 ? status.incomplete : status.holds;
+    return totals.undecided + totals["not checked"] > 0 || totals.noticed === 0 ? status.incomplete : status.done;
   } finally {
     line?.clear();
     pool.close();

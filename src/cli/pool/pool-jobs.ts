@@ -36,5 +36,5 @@ export function serveJobs(kind: string): ExitStatus {
       reply({ kind: "threw", message: String(error).split("\n", 1)[0] ?? "" });
     }
   });
-  return status.holds;
+  return status.done;
 }

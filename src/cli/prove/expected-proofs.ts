@@ -31,22 +31,24 @@ type Limits = Pick<SerialProofOptions, "seconds" | "signal" | "mayKeepThread">;
 export async function testProofs(
   model: Outline,
   { seconds = TEST_SECONDS, ...limits }: Limits,
-  { input, ...versions }: Pick<FileCompilation<Outline>, "renewed" | "diagnostics" | "input">,
+  compiled: FileCompilation<Outline>,
 ): Promise<TestedProofs> {
   const start = performance.now();
   const tested: TestedProofs = { proved: 0, ranges: [], remarks: [], unconfirmed: [], failures: [], seconds: 0 };
   for (const group of groupProofs(model)) {
-    const unmet = await listUnmet({ ...versions, model }, group, { seconds, ...limits }, tested);
+    const unmet = await listUnmet({ ...compiled, model }, group, { seconds, ...limits }, tested);
     tested.proved += group.claims.length - unmet.length;
     if (unmet.length > 0)
-      tested.failures.push(`${unmet.join("\n")}\nSee: ${formatProveCommand(model, group, input?.config.name)}`);
+      tested.failures.push(
+        `${unmet.join("\n")}\nSee: ${formatProveCommand(model, group, compiled.input?.config.name)}`,
+      );
   }
   return { ...tested, unconfirmed: [...new Set(tested.unconfirmed)], seconds: (performance.now() - start) / 1000 };
 }
 
 /** Returns a sentence for each claim that is not proved. Adds to `ranges`, `unconfirmed` and `remarks`. */
 async function listUnmet(
-  versions: Pick<FileCompilation<Outline>, "model" | "renewed" | "diagnostics">,
+  versions: FileCompilation<Outline>,
   { claims, every }: ProofGroup,
   limits: Limits,
   tested: TestedProofs,
@@ -55,7 +57,8 @@ async function listUnmet(
   const scope = every.length === 0 ? "" : ` for every ${every.join(", ")}`;
   const unmet = (claim: string, outcome: string): string => `expected \`proved ${claim}${scope}\`, but ${outcome}`;
   try {
-    const { result, source } = await withLessOptimising(() => proveVersions(versions, { claims, every, ...limits }));
+    const proved = await withLessOptimising(() => proveVersions(versions, { claims, every, ...limits }));
+    const [{ result }, { source }] = [proved, proved.compilation];
     const doubt = result.errors.mayBeEmpty ? " (not shown to have initial states)" : "";
     ranges.push(...listRanges(result).map((range) => `${claims.join(", ")} for ${range}${doubt}`));
     if (hasRemark(result, "whole ticks")) ranges.push("in whole ticks");

@@ -1,3 +1,4 @@
+import type { Decided } from "../../check/decide/decision.js";
 import type { Outline } from "../../engine/outline.js";
 import { SpecError } from "../../node/check-file.js";
 import { type FileCompilation, inputsOf, type SpecOptions } from "../../node/compile-file.js";
@@ -12,7 +13,7 @@ import { sanitize } from "../../report/printable-text.js";
 import { withoutAccepted } from "../../report/remarks/of-warnings.js";
 import type { TraceDisplay } from "../../report/trace.js";
 import { loadFile, printDiagnostics } from "../compile-file.js";
-import { type ExitStatus, status } from "../exit-status.js";
+import { type ExitStatus, exitStatusOf, status } from "../exit-status.js";
 import { showPhase, ThrottledLine } from "../progress.js";
 import { Interrupt } from "../supervisor/interrupt.js";
 import { withLessOptimising } from "../supervisor/optimiser.js";
@@ -26,8 +27,6 @@ export interface ProveCommand extends SpecOptions, TraceDisplay, Pick<ProofOptio
   readonly why?: boolean;
   readonly progress?: boolean;
 }
-
-const STATUSES = { proved: status.holds, fails: status.fails, undecided: status.incomplete };
 
 const OBLIGATIONS: Output = {
   isOwn: (start) => start.startsWith("; The obligations of "),
@@ -43,7 +42,7 @@ export async function runProve(path: string, command: ProveCommand): Promise<Exi
   if (smt !== undefined) refuseOutput(smt, OBLIGATIONS, inputsOf(compilation));
   const proved = await proveOrRefuse(compilation, command);
   if (proved === undefined) return status.wrong;
-  const { result, source } = proved;
+  const [{ result }, { source }] = [proved, proved.compilation];
   // If the obligations go to standard output, nothing else is printed there.
   const isPiped = smt !== undefined && isStandardOutput(smt);
   const print = isPiped ? writeError : writeOut;
@@ -54,7 +53,7 @@ export async function runProve(path: string, command: ProveCommand): Promise<Exi
     if (result.smt) writeOutput(smt, result.smt);
     else writeError(`The proof ended without obligations, so ${sanitize(smt)} was not written.\n`);
   }
-  return STATUSES[result.status];
+  return exitStatusOf(proved);
 }
 
 /** If the proof is refused, prints the reasons and returns undefined. */
@@ -73,7 +72,7 @@ async function proveOrRefuse(
     shown = activity;
   };
   // Standard output has only the final report, which a program may read.
-  const onSettled = (result: ProofResult): void => writeError(formatSettled(result, styleFor(process.stderr)));
+  const onSettled = (result: Decided<ProofResult>): void => writeError(formatSettled(result, styleFor(process.stderr)));
   try {
     const smt = command.smt !== undefined;
     const options = { claims, every, constants, seconds, smt, why, signal: interrupt.signal, onProgress };

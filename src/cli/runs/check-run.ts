@@ -1,4 +1,5 @@
 import { present } from "../../base/present.js";
+import type { Decided } from "../../check/decide/decision.js";
 import { languageOfFile } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
@@ -14,7 +15,7 @@ import { formatVerdictLines } from "../../report/verdict/lines.js";
 import { runOfOtherModel, unknownRun } from "../../steps/errors/runs.js";
 import { type CheckCommand, printReport } from "../check.js";
 import { loadFile, printDiagnostics } from "../compile-file.js";
-import { type ExitStatus, status } from "../exit-status.js";
+import { type ExitStatus, exitStatusOf, status } from "../exit-status.js";
 import { acceptColumns, printFigure } from "../figures.js";
 import { formatHtml } from "../format-html.js";
 import { readSpec } from "../read-spec.js";
@@ -48,7 +49,7 @@ export async function checkRun(file: string, given: CheckCommand & { readonly ru
     printDiagnostics({ diagnostics: followed.diagnostics, source }, format);
     return status.wrong;
   }
-  const result = withBounds(followed, model);
+  const result = withBounds(followed.result, model);
   if (!isOfKind(format, "result")) writeError(`${formatVerdictLines(result, styleFor(process.stderr)).join("\n")}\n`);
   const options = { ...command, style: styleFor(process.stdout), source, warnings, ...selectionOf(model, undefined) };
   let hasRightColumns = true;
@@ -57,11 +58,10 @@ export async function checkRun(file: string, given: CheckCommand & { readonly ru
   else printReport(formatResult(result, source, format, options));
   if (out !== undefined) saveRun(out, { result, source, ...filesOf(compilation) });
   if (!hasRightColumns) return status.wrong;
-  if (result.run?.misfit === undefined) return status.holds;
-  return result.cut === undefined ? status.fails : status.incomplete;
+  return exitStatusOf(followed);
 }
 
-function withBounds(result: CheckResult, model: Outline): CheckResult {
+function withBounds(result: Decided<CheckResult>, model: Outline): Decided<CheckResult> {
   const run = present(result.run);
   // The last claim of a walk has all its steps.
   const bounds = run.misfit ? undefined : listLeastBounds(model, present(result.claims.at(-1)?.trace));

@@ -1,4 +1,7 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
+import { decide } from "../../check/decide/decide.js";
+import type { Decision } from "../../check/decide/decision.js";
+import type { Way } from "../../check/decide/way.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import { createStepper } from "../../explore/stepper.js";
@@ -10,13 +13,19 @@ interface RunLimits {
   readonly maxStates?: number | undefined;
 }
 
+/** A run that fits makes no claim hold, but it does pass. It evaluates each claim on its way. */
+const RUNS: Way<CheckResult> = {
+  statusOf: ({ run, cut, gaps }) => (run?.misfit ? (cut ? "incomplete" : "fails") : gaps ? "incomplete" : "holds"),
+  withhold: (result, gaps) => (result.run?.misfit || gaps.length === 0 ? result : { ...result, gaps }),
+};
+
 /** Follows a run of a model. Returns its result, or the mistakes in its lines. */
 export async function followRun(
   name: string,
   model: Outline,
   { time = Number.POSITIVE_INFINITY, maxStates }: RunLimits,
   interrupt: AbortSignal,
-): Promise<CheckResult | { readonly diagnostics: readonly Diagnostic[] }> {
+): Promise<Decision<unknown, CheckResult> | { readonly diagnostics: readonly Diagnostic[] }> {
   const start = performance.now();
   const seconds = (): number => (performance.now() - start) / 1000;
   let cut: CheckResult["cut"];
@@ -30,5 +39,7 @@ export async function followRun(
   };
   const stepper = createStepper(model);
   const followed = await stepper.follow(name, { maxStates, signal });
-  return followed.kind === "invalid" ? followed : { ...runResult(name, followed, stepper, cut), seconds: seconds() };
+  if (followed.kind === "invalid") return followed;
+  const result = { ...runResult(name, followed, stepper, cut), seconds: seconds() };
+  return decide({ model }, RUNS, { run: async () => result });
 }

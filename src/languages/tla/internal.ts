@@ -1,6 +1,5 @@
 /* All that the command and the explorer need of TLA+. They get it from `loadTla`. Users get only index.ts. */
 
-export { listTlaCombinations } from "../../tla/combinations.js";
 export type { CompileTlaOptions, TlaCompilation } from "../../tla/compile.js";
 export type { Additions } from "../../tla/core.js";
 export { defaultConfig } from "../../tla/default-config.js";

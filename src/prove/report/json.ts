@@ -1,4 +1,5 @@
 import type { Source } from "../../base/source.js";
+import type { Decided } from "../../check/decide/decision.js";
 import { toDiagnosticJson, toSpanJson } from "../../report/diagnostics.js";
 import { toFaultJson, toRemarksJson, toTraceJson, version } from "../../report/formats/json.js";
 import type { Warning } from "../../report/remarks/of-warnings.js";
@@ -8,7 +9,7 @@ import { hasErrorVerdict } from "./verdicts.js";
 
 /** Returns what `everystep prove --format json` writes. Traces, faults and places have the forms of `check`. */
 export function formatProofJson(
-  { smt: _, ...result }: ProofResult,
+  { smt: _, ...result }: Decided<ProofResult>,
   source: Source,
   warnings: readonly Warning[] = [],
 ): string {

@@ -1,3 +1,4 @@
+import type { Decided } from "../../check/decide/decision.js";
 import { ADVICE_ON_TICKS } from "../../doubts/of-proofs.js";
 import { describeMailboxes } from "../../engine/assumed.js";
 import {
@@ -39,7 +40,11 @@ import {
 } from "./verdicts.js";
 
 /** Formats the report of `prove`. As in that of `check`, traces come first and the verdict last. */
-export function formatProof(result: ProofResult, display: ProofDisplay, warnings: readonly Warning[] = []): string {
+export function formatProof(
+  result: Decided<ProofResult>,
+  display: ProofDisplay,
+  warnings: readonly Warning[] = [],
+): string {
   return inLanguage(result.language, () => formatBlocks(result, display, warnings));
 }
 
@@ -99,7 +104,7 @@ function listMailboxes(result: ProofResult): string[] {
 }
 
 /** Formats the verdict of a proof that goes on to seek lemmas. */
-export function formatSettled(result: ProofResult, style: Style): string {
+export function formatSettled(result: Decided<ProofResult>, style: Style): string {
   const count = withLevel(remarksOf(result), "doubt").length;
   const report = count === 0 ? "the report" : `the report with ${pluralize(count, "finding")}`;
   const lines = [

@@ -1,4 +1,5 @@
 import type { Source } from "../../base/source.js";
+import type { Decided } from "../../check/decide/decision.js";
 import type { Receiver } from "../../engine/lanes.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
@@ -19,7 +20,7 @@ import { formatMermaid } from "./mermaid.js";
  * profile. Only JSON contains `advice`: the caller prints it after a text.
  */
 export function formatResult(
-  result: CheckResult,
+  result: Decided<CheckResult>,
   source: Source | undefined,
   format: FormatOfKind<"result" | "trace">,
   options: ReportOptions & { readonly advice?: readonly string[] | undefined },
@@ -38,7 +39,7 @@ export function formatResult(
 }
 
 export function formatSimulationResult(
-  result: SimulationResult,
+  result: Decided<SimulationResult>,
   format: FormatOfKind<"result">,
   options: SourceDisplay & Pick<ReportOptions, "warnings">,
 ): string {

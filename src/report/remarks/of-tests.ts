@@ -1,6 +1,8 @@
 /* Selects the remarks that `everystep test` shows, and applies `--strict` to them. */
+
 import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Source } from "../../base/source.js";
+import type { Outline } from "../../engine/outline.js";
 import type { Remark } from "../../engine/remark.js";
 import { formatPlace } from "../findings.js";
 import { plain } from "../style.js";
@@ -61,7 +63,10 @@ const ACCEPT = /^(?:(?!\/\/|\\\*).)*(?:\/\/|\\\*)[ \t]*@accept[ \t]([^:\n]*)(?::
  *
  * @param text a `model` declaration, or a TLA+ configuration
  */
-export function listUnaccepted(remarks: readonly TestRemark[], text: string): TestRemark[] {
+export function listUnaccepted<R extends Pick<Remark, "code" | "claims" | "message">>(
+  remarks: readonly R[],
+  text: string,
+): R[] {
   const comments = [...text.matchAll(ACCEPT)];
   return remarks.filter(({ code, claims, message }) => {
     const lists = comments.filter(([, written]) => written?.trim() === code).map(([, , list]) => list);
@@ -70,6 +75,11 @@ export function listUnaccepted(remarks: readonly TestRemark[], text: string): Te
     if (claims.length > 0 && claims.every((claim) => names.includes(claim))) return false;
     return !namesIn(message).some((name) => names.includes(name) && !claims.includes(name));
   });
+}
+
+/** Returns the text in which `@accept` counts: the declaration of the model, or the configuration. */
+export function acceptingTextOf(model: Outline | undefined): string {
+  return model?.configText ?? (model?.chosen ? model.source.slice(model.chosen.span) : "");
 }
 
 /** `P.wait` and `M!Send` are one name each. */

@@ -1,4 +1,5 @@
 import { type Bounds, formatBounds, isByEvents } from "../../base/bounds.js";
+import type { Decided } from "../../check/decide/decision.js";
 import type { CheckResult } from "../../engine/result.js";
 import type { RunVerdict } from "../../engine/runs/run.js";
 import { formatClaimName } from "../claims.js";
@@ -9,11 +10,12 @@ import { formatLine } from "../source-excerpt.js";
 import { formatChoices, formatStep } from "../step.js";
 import type { Style } from "../style.js";
 import { firstTraceOf } from "../titled-traces.js";
+import { formatUndecided } from "../verdict/undecided.js";
 
 /** Returns the last lines of the report of a `run`. */
 export function formatRunVerdictLines(
   { name, misfit, bounds }: RunVerdict,
-  result: CheckResult,
+  result: Decided<CheckResult>,
   style: Style,
 ): string[] {
   if (misfit !== undefined) {
@@ -21,6 +23,7 @@ export function formatRunVerdictLines(
     const why = misfit.reason !== "limit" ? "does not fit" : result.cut ? "is not decided" : "exceeds a limit";
     return [`${verdict} the run ${sanitize(name)} ${why}.`, ...formatMisfitLines(misfit)];
   }
+  if (result.gaps !== undefined) return [formatUndecided(result.gaps, style)];
   const failed = result.claims.filter(({ status }) => status === "fails");
   const broken = failed.filter(({ kind }) => kind !== "deadlock").map(formatClaimName);
   const hasDeadlock = broken.length < failed.length;

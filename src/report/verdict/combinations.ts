@@ -1,3 +1,4 @@
+import type { Decided } from "../../check/decide/decision.js";
 import { type Combination, formatCombination } from "../../engine/language/combinations.js";
 import type { CheckResult } from "../../engine/result.js";
 import { formatUntakenActions } from "../advice/hunt.js";
@@ -13,7 +14,6 @@ import { formatAssumedLines, listAssumptionLines } from "../remarks/placement.js
 import { remarksOf } from "../remarks/remarks.js";
 import { shownCountsOf } from "../remarks/renumbering.js";
 import { listFaults } from "../runtime-errors.js";
-import { strictStatusOfCheck } from "../strict.js";
 import type { Style } from "../style.js";
 import { formatHeadline } from "./headline.js";
 
@@ -27,7 +27,9 @@ import { formatHeadline } from "./headline.js";
  */
 
 export interface CheckedCombination extends Omit<CombinationJson, "check"> {
-  readonly result?: CheckResult | undefined;
+  readonly result?: Decided<CheckResult> | undefined;
+  /** True if `--strict` would fail it. */
+  readonly isInDoubt?: boolean | undefined;
   readonly warnings?: readonly Warning[] | undefined;
 }
 
@@ -53,7 +55,7 @@ export function nameOf(constants: Combination): string {
   return sanitize(formatCombination(constants));
 }
 
-function describeOutcome({ status, assumption, diagnostics, result, warnings = [], seconds }: CheckedCombination) {
+function describeOutcome({ status, assumption, diagnostics, result, isInDoubt, seconds }: CheckedCombination) {
   const reason = assumption ?? diagnostics?.[0]?.message;
   if (result === undefined) return reason === undefined ? status : `${status}: ${sanitize(reason)}`;
   if (result.status === "fails") return describeFailures(result);
@@ -61,7 +63,7 @@ function describeOutcome({ status, assumption, diagnostics, result, warnings = [
   if (result.isHunt) return `no find in ${work}${result.cut ? "" : ", and nothing left to try"}`;
   const within = [...new Set(result.claims.flatMap((claim) => claim.within))].map(sanitize);
   const scope = within.length === 0 ? "" : ` within ${joinWords(within)}`;
-  const doubt = strictStatusOfCheck(result, warnings) === "fails" ? ", in doubt" : "";
+  const doubt = isInDoubt ? ", in doubt" : "";
   const verdict = result.status === "holds" ? `holds${scope}${doubt}` : "undecided";
   return `${verdict} ${pluralize(shownCountsOf(result).states, "state").padStart(VERDICT_WIDTH - verdict.length - 1)}`;
 }
@@ -91,7 +93,7 @@ export function formatOtherVerdicts(all: readonly CheckedCombination[], style: S
   });
 }
 
-function formatVerdict(result: CheckResult, warnings: readonly Warning[] | undefined, style: Style): string[] {
+function formatVerdict(result: Decided<CheckResult>, warnings: readonly Warning[] | undefined, style: Style): string[] {
   if (result.isHunt) return formatUntakenActions(result.hunt?.actions ?? [], style);
   const doubts = remarksOf(result).filter((remark) => levelOf(remark) === "doubt");
   return [

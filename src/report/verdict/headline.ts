@@ -1,8 +1,10 @@
 import type { Source } from "../../base/source.js";
+import type { Decided } from "../../check/decide/decision.js";
 import { hasFinder, listFinders } from "../../check/outcome/trace.js";
+import { formatCombination } from "../../engine/language/combinations.js";
 import { hasRemark, listRemarks, type Remark, subjectOf } from "../../engine/remark.js";
 import { listLeadingCaveats } from "../../engine/remarks/caveat.js";
-import type { CheckResult, ClaimResult } from "../../engine/result.js";
+import type { CheckResult, ClaimResult, CombinationVerdict } from "../../engine/result.js";
 import {
   countOthersIfAllHold,
   formatClaimName,
@@ -68,16 +70,32 @@ export function hasOnlyAssumptions({ status, counts }: CheckResult): boolean {
 }
 
 /** `Fails: MutualExclusion.` */
-export function formatHeadline(result: CheckResult, style: Style, options: HeadlineOptions = {}): string {
+export function formatHeadline(result: Decided<CheckResult>, style: Style, options: HeadlineOptions = {}): string {
   const { warnings = [], source } = options;
   const caveats = [
     ...new Set([...listCaveats(result), ...listHeadlineSentences(result, source)]),
     ...formatDoubted(result, warnings),
     ...formatUnchecked(listUnchecked(result), holdsWithoutClaim(result)),
   ];
-  const verdict = [formatStatus(result, style, options), ...formatBeyondConstraints(result)];
+  const verdict = [formatStatus(result, style, options), ...formatBeyondConstraints(result), ...formatValues(result)];
   return [...verdict, ...caveats.map((each) => style.caution(each))].join(" ");
 }
+
+/** Says which of several values a result is about. */
+function formatValues({ status, combinations }: CheckResult): string[] {
+  const shown = combinations?.find(({ isShown }) => isShown);
+  if (combinations === undefined || shown === undefined) return [];
+  const nameOf = ({ constants }: CombinationVerdict): string => sanitize(formatCombination(constants));
+  const holding = combinations.filter((each) => each.status === "holds").map(nameOf);
+  const more = holding.length > MAX_VALUES ? [`${holding.length - MAX_VALUES} more`] : [];
+  const names = [...holding.slice(0, MAX_VALUES), ...more].join("; ");
+  if (status === "holds")
+    return [`Checked for ${names}.`, ...(holding.length > 1 ? [`The counts are those of ${nameOf(shown)}.`] : [])];
+  const about = shown.status === "holds" ? [] : [`That is with ${nameOf(shown)}.`];
+  return [...about, ...(holding.length > 0 ? [`No claim fails with ${names}.`] : [])];
+}
+
+const MAX_VALUES = 4;
 
 /** The findings for which a headline has words of its own. */
 const SPELLED_OUT: readonly string[] = ["no fair behaviour", "class not used", "view assumed"];

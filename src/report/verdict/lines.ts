@@ -1,3 +1,4 @@
+import type { Decided } from "../../check/decide/decision.js";
 import { isStateInvariant } from "../../engine/outline.js";
 import type { SymmetryUsed } from "../../engine/reduction.js";
 import { listLeadingCaveats } from "../../engine/remarks/caveat.js";
@@ -35,7 +36,7 @@ export const UNMEMOISED =
   "The verdict is not affected. Please report this spec as a bug of Everystep.";
 
 /** Returns the last lines of a report: the verdict and the counts. The verdict says if the search was cut off. */
-export function formatVerdictLines(result: CheckResult, style: Style, options: VerdictOptions = {}): string[] {
+export function formatVerdictLines(result: Decided<CheckResult>, style: Style, options: VerdictOptions = {}): string[] {
   const { isFull = false } = options;
   if (result.run !== undefined) return formatRunVerdictLines(result.run, result, style);
   if (result.isHunt && result.status !== "fails") return formatEmptyHuntLines(result, style);

@@ -12,6 +12,7 @@ import { temporaryFolder } from "../../support/files.js";
 import { writeFiles } from "../../support/imports.js";
 import { inventRemarks } from "../../support/invented-remarks.js";
 import { RACE, raceConfig } from "../../support/race-module.js";
+import { forAnyResult } from "../../support/reports.js";
 
 const folder = temporaryFolder(afterAll);
 const uriOf = (name: string) => pathToFileURL(join(folder, name)).href;
@@ -168,7 +169,7 @@ model big { holds Small }`;
   const { model } = compile(text);
   if (model === undefined) throw new Error("the spec has errors");
   const result = await check(model, { signal: AbortSignal.abort() });
-  const report = reportOf(
+  const report = forAnyResult(reportOf)(
     result,
     model,
     { file: "s.steps", text, files: {}, model: "big", constants: {} },
@@ -183,7 +184,12 @@ it("shows an unknown remark of each level at its place", async () => {
   if (model === undefined) throw new Error("the spec has errors");
   const general = inventRemarks(["Low"], { start: 8, end: 11 });
   const spec = { file: "s.steps", text, files: {}, model: undefined, constants: {} };
-  const { diagnostics } = reportOf(replaceRemarks("general", await check(model), general), model, spec, "file:///s");
+  const { diagnostics } = forAnyResult(reportOf)(
+    replaceRemarks("general", await check(model), general),
+    model,
+    spec,
+    "file:///s",
+  );
   const range = { start: positionOf(text, "var") };
   expect(diagnostics).toMatchObject(
     general.map(({ level, message }) => ({ message, range, severity: ["doubt", "open"].includes(level) ? 2 : 3 })),

@@ -7,9 +7,8 @@ import { confirmDeadlock } from "../../../src/prove/progress/search/deadlock.js"
 import { LassoSearch } from "../../../src/prove/progress/search/lasso-search.js";
 import { prove } from "../../../src/prove/prove.js";
 import { searchBriefly } from "../../../src/prove/refute/refute.js";
-import { formatProofJson } from "../../../src/prove/report/json.js";
-import { formatProof } from "../../../src/prove/report/text.js";
 import { plain } from "../../../src/report/style.js";
+import { formatProof, formatProofJson } from "../../support/proof-reports.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { AMPLE_SECONDS, testSolver } from "../support.js";
 

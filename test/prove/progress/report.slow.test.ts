@@ -3,13 +3,12 @@ import { OutOfTime } from "../../../src/prove/deadline.js";
 import type { ProofOptions } from "../../../src/prove/options.js";
 import { Problem } from "../../../src/prove/problem.js";
 import { prove } from "../../../src/prove/prove.js";
-import { formatProofJson } from "../../../src/prove/report/json.js";
 import { cutShort } from "../../../src/prove/report/partial-result.js";
-import { formatProof } from "../../../src/prove/report/text.js";
 import type { ProofResult } from "../../../src/prove/result.js";
 import type { Solver } from "../../../src/prove/solver/session.js";
 import { nodesOf } from "../../../src/prove/terms/term.js";
 import { plain } from "../../../src/report/style.js";
+import { formatProof, formatProofJson } from "../../support/proof-reports.js";
 import { AMPLE_SECONDS, testSolver } from "../support.js";
 
 const solver = await testSolver();

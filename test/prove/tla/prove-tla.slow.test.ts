@@ -1,11 +1,11 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { ProofOptions } from "../../../src/prove/options.js";
 import { cutShort } from "../../../src/prove/report/partial-result.js";
-import { formatProof } from "../../../src/prove/report/text.js";
 import { Guard } from "../../../src/prove/tla/guard/guard.js";
 import { proveTla } from "../../../src/prove/tla/prove-tla.js";
 import { compileInput } from "../../../src/prove/tla/translated-proof.js";
 import { plain } from "../../../src/report/style.js";
+import { formatProof } from "../../support/proof-reports.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { AMPLE_SECONDS, testSolver } from "../support.js";
 

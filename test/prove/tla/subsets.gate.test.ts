@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { formatProof } from "../../../src/prove/report/text.js";
 import { proveTla } from "../../../src/prove/tla/prove-tla.js";
 import { compileInput } from "../../../src/prove/tla/translated-proof.js";
 import { plain } from "../../../src/report/style.js";
+import { formatProof } from "../../support/proof-reports.js";
 import { AMPLE_SECONDS, testSolver } from "../support.js";
 
 const solver = await testSolver();

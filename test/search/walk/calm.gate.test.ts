@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { simulate } from "../../../src/check/simulation/simulate.js";
-import { formatSimulation } from "../../../src/report/simulation.js";
 import { plain } from "../../../src/report/style.js";
 import { checkThenWalk } from "../../support/random-runs.js";
+import { formatSimulation } from "../../support/reports.js";
 import { modelOf } from "../../support/spec.js";
 import { counting, simulateCalmly } from "./calm-engines.js";
 

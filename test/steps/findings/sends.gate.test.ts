@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { check as checkModel } from "../../../src/agenda/check.js";
 import { check, compile, remarksOf, simulate } from "../../../src/index.js";
 import { plain } from "../../../src/report/style.js";
-import { formatCheck } from "../../../src/report/text.js";
+import { formatCheck } from "../../support/reports.js";
 import { modelOf } from "../../support/spec.js";
 
 const BROADCAST = "no crash within broadcast";

@@ -2,13 +2,13 @@ import { describe, expect, it } from "vitest";
 import { Source } from "../../../src/base/source.js";
 import { hasRemark } from "../../../src/engine/remark.js";
 import { prove } from "../../../src/prove/prove.js";
-import { formatProof } from "../../../src/prove/report/text.js";
 import { formatScope } from "../../../src/prove/report/verdicts.js";
 import type { ProofProgress } from "../../../src/prove/result.js";
 import { proofTable } from "../../../src/prove/table/proof-table.js";
 import { plain } from "../../../src/report/style.js";
 import { AMPLE_SECONDS, testSolver } from "../../prove/support.js";
 import { textOf } from "../../support/models.js";
+import { formatProof } from "../../support/proof-reports.js";
 import { compareProofWithOracle } from "./random/compare.js";
 import { checked, errorsOf, failing } from "./support.js";
 

@@ -4,10 +4,10 @@ import { Source } from "../../../src/base/source.js";
 import { compareModel } from "../../../src/check/test-answer.js";
 import { hasRemark } from "../../../src/engine/remark.js";
 import { plain } from "../../../src/report/style.js";
-import { formatHeadline } from "../../../src/report/verdict/headline.js";
 import { compile } from "../../../src/steps/compile.js";
 import { interpret } from "../../../src/steps/engine.js";
 import { format } from "../../../src/steps/syntax/print.js";
+import { formatHeadline } from "../../support/reports.js";
 import { modelOf, onlyInitial } from "../../support/spec.js";
 import { checked, design, errorsOf, failing } from "./support.js";
 

@@ -3,10 +3,10 @@ import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
 import { strictStatusOfCheck } from "../../../src/report/strict.js";
 import { plain } from "../../../src/report/style.js";
-import { formatHeadline } from "../../../src/report/verdict/headline.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { remarkOnView } from "../../../src/tla/engine/views/exact-view.js";
 import { byGroup } from "../../support/remarks.js";
+import { formatHeadline } from "../../support/reports.js";
 import { modelOf } from "../packed/modules.js";
 
 const INNER = `---- MODULE Inner ----

@@ -3,7 +3,7 @@ import { check } from "../../../src/agenda/check.js";
 import type { CheckOptions } from "../../../src/check/options.js";
 import { formatClaimLines, isOnlyFailure } from "../../../src/report/claims.js";
 import { plain } from "../../../src/report/style.js";
-import { formatVerdictLines } from "../../../src/report/verdict/lines.js";
+import { formatVerdictLines } from "../../support/reports.js";
 import { modelOf } from "../packed/modules.js";
 
 const BODY = `VARIABLE x

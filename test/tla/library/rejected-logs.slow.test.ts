@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type CheckFileOptions, checkFile } from "../../../src/node/check-file.js";
 import { plain } from "../../../src/report/style.js";
-import { formatHeadline } from "../../../src/report/verdict/headline.js";
 import { byGroup } from "../../support/remarks.js";
+import { formatHeadline } from "../../support/reports.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 
 useSmallBatches();

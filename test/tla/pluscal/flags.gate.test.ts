@@ -1,7 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { Versions } from "../../../src/check/both-versions.js";
+import { CHECKS } from "../../../src/check/decide/checks.js";
+import { decide } from "../../../src/check/decide/decide.js";
 import { compileTla, type PlusCalOptions, rewriteModule } from "../../../src/languages/tla/index.js";
 
 const SINGLE = "variable n = 0; { while (n < 2) n := n + 1 }";
@@ -25,9 +26,7 @@ async function verdictOf(text: string, sections = ENDS): Promise<string> {
   });
   const codes = [...new Set(compiled.diagnostics.map(({ code }) => code))];
   if (compiled.model === undefined) return codes.join(" ");
-  const versions = new Versions(compiled);
-  for (const { model } of versions) versions.add(await check(present(model), { engine: "reference" }));
-  const { result } = versions.join();
+  const { result } = await decide(compiled, CHECKS, { run: (model) => check(model, { engine: "reference" }) });
   return [result.status, ...codes].join(" ");
 }
 

@@ -4,8 +4,8 @@ import { present } from "../../../src/base/present.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
 import { plain } from "../../../src/report/style.js";
-import { formatHeadline } from "../../../src/report/verdict/headline.js";
 import { byGroup } from "../../support/remarks.js";
+import { formatHeadline } from "../../support/reports.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 
 useSmallBatches();

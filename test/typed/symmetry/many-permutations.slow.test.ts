@@ -6,13 +6,13 @@ import type { CheckResult } from "../../../src/engine/result.js";
 import { OpenCheckpoint, saveCheckpoint } from "../../../src/node/checkpoint-file.js";
 import type { CheckSettings } from "../../../src/node/saved-file-types.js";
 import { plain } from "../../../src/report/style.js";
-import { formatVerdictLines } from "../../../src/report/verdict/lines.js";
 import { BreadthFirst } from "../../../src/search/breadth-first.js";
 import { OrbitSystem } from "../../../src/search/orbit-system.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { interpret } from "../../../src/steps/engine.js";
 import { temporaryFolder } from "../../support/files.js";
 import { haveSameRepresentatives } from "../../support/orbits.js";
+import { formatVerdictLines } from "../../support/reports.js";
 import { modelOf } from "../../support/spec.js";
 
 /* Types with too many permutations to try them all. The numbers of orbits are those of unlabelled structures. */

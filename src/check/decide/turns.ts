@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
-import type { Combination } from "../../engine/language/combinations.js";
-import type { Status } from "../../engine/result.js";
-import { continueAfterReport, send, termination } from "../supervisor/supervisor-messages.js";
+import { allExcluded, type Combination } from "../../engine/language/combinations.js";
+import type { Decided, Verdict } from "./decision.js";
+import { recall } from "./recall.js";
 
 /*
  * The loop over the combinations of constants, and how they share the time. Each *turn* is a whole check or hunt of one
@@ -9,16 +9,15 @@ import { continueAfterReport, send, termination } from "../supervisor/supervisor
  *
  *   N = 2, 3 and 4 for 1 s each;   N = 2, 3 and 4 for 2 s each;   N = 2 and 3 again, briefly
  *
- * The next turn follows from the rows alone, and the main thread keeps them. So the loop goes on where it was if that
- * thread has to terminate a check. See docs/internals/combinations.md.
+ * The next turn follows from the rows alone, and the command's main thread keeps them. So the loop goes on where it was
+ * if that thread has to terminate a check. See docs/internals/combinations.md.
  */
 
 /** Plain data. */
-export interface Outcome {
-  readonly status: Status | "skipped" | "error";
+export type Outcome = (Decided<Verdict> | { readonly status: "skipped" | "error" }) & {
   /** True if a further turn could decide or find more. */
   readonly isOutOfTime?: boolean;
-}
+};
 
 export interface Row<O extends Outcome> {
   readonly values: Combination;
@@ -40,7 +39,22 @@ export interface Policy {
   readonly isHunt?: boolean | undefined;
   /** True to go on after a failure. */
   readonly mayContinue?: boolean | undefined;
-  readonly signal: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Sees the rows as they change, and keeps them beyond the end of this thread. */
+export interface Journal<O extends Outcome> {
+  /** The rows of a terminated thread. */
+  readonly kept: ReadonlyMap<number, Row<O>> | undefined;
+  keep(at: number, row: Row<O>): void;
+  /** Present while this thread reports on the turn of a terminated one. */
+  termination(): { readonly seconds: number; readonly cut: string } | undefined;
+  /** Called before a turn, with the time that is left for all. */
+  onBegin(seconds: number | undefined): void;
+  /** Called after a turn, unless the loop was stopped. */
+  onGoOn(): void;
+  /** Gets each row once, in their order, as soon as it cannot change. */
+  onFinal(row: Row<O>): void;
 }
 
 export interface Turn<O extends Outcome> extends Pick<Row<O>, "values" | "turns" | "outcome"> {
@@ -59,26 +73,30 @@ function isOpen({ outcome }: Row<Outcome>): boolean {
   return outcome === undefined || outcome.isOutOfTime === true;
 }
 
-/** Takes turns until none is left. `onFinal` gets each row once, in their order, as soon as it cannot change. */
+/**
+ * Takes turns until none is left. Returns the rows, and the worst of their verdicts. An error decides nothing.
+ *
+ * @throws CallError E0769 if the assumptions exclude every combination
+ */
 export async function takeTurns<O extends Outcome>(
   combinations: readonly Combination[],
   policy: Policy,
   take: (turn: Turn<O>) => Promise<O>,
-  onFinal: (row: Row<O>) => void,
-): Promise<readonly Row<O>[]> {
-  const kept = termination()?.rows as ReadonlyMap<number, Row<O>> | undefined;
-  const rows = combinations.map((values, at): Row<O> => kept?.get(at) ?? { values, turns: 0, limit: 0, seconds: 0 });
+  journal?: Journal<O>,
+): Promise<Decided<Verdict & { readonly rows: readonly Row<O>[] }>> {
+  const blank = { turns: 0, limit: 0, seconds: 0 };
+  const rows = combinations.map((values, at): Row<O> => journal?.kept?.get(at) ?? { values, ...blank });
   const keep = (at: number, row: Row<O>): void => {
     rows[at] = row;
-    send({ kind: "row", at, row });
+    journal?.keep(at, row);
   };
   const countFinal = (): number => (rows.some(isOpen) ? rows.findIndex(isOpen) : rows.length);
   let final = countFinal();
   for (let next = chooseTurn(rows, policy); next !== undefined; next = chooseTurn(rows, policy)) {
-    const [{ at, ...changes }, ended, start] = [next, termination(), performance.now()];
+    const [{ at, ...changes }, ended, start] = [next, journal?.termination(), performance.now()];
     const row = present(rows[at]);
     // Assumptions can take as long as a search. If the terminated thread was in one, it is not evaluated again.
-    if (ended === undefined) send({ kind: "begun", seconds: finite(secondsLeft(rows, policy)), isResumed: false });
+    if (ended === undefined) journal?.onBegin(finite(secondsLeft(rows, policy)));
     const beginSearch = (): number | undefined => {
       if (ended === undefined) keep(at, { ...row, isSearching: true });
       return finite(changes.limit);
@@ -88,18 +106,24 @@ export async function takeTurns<O extends Outcome>(
     const spent = (ended?.seconds ?? 0) + (performance.now() - start) / 1000;
     const seconds = row.seconds + Math.min(spent, changes.limit);
     keep(at, { ...row, ...changes, outcome, turns: row.turns + 1, seconds, isSearching: false });
-    for (; final < countFinal(); final++) onFinal(present(rows[final]));
-    if (policy.signal.aborted || (ended !== undefined && ended.cut !== "time")) break;
-    continueAfterReport();
+    for (; final < countFinal(); final++) journal?.onFinal(present(rows[final]));
+    // Even an interrupted loop needs one result.
+    const isInterrupted = policy.signal?.aborted && outcome?.status !== "skipped";
+    if (isInterrupted || (ended !== undefined && ended.cut !== "time")) break;
+    journal?.onGoOn();
   }
-  for (const row of rows.slice(final)) onFinal(row);
-  return rows;
+  for (const row of rows.slice(final)) journal?.onFinal(row);
+
+  const statuses = rows.map(({ outcome }) => outcome?.status).filter((status) => status !== "skipped");
+  if (statuses.length === 0) throw allExcluded();
+  const isDecided = statuses.every((status) => status === "holds");
+  return recall({ status: statuses.includes("fails") ? "fails" : isDecided ? "holds" : "incomplete", rows });
 }
 
 /** Returns the row that has the next turn, and its time limit. */
-export function chooseTurn(rows: readonly Row<Outcome>[], policy: Omit<Policy, "signal">) {
-  const left = secondsLeft(rows, policy);
-  if (left <= 0) return undefined;
+export function chooseTurn(rows: readonly Row<Outcome>[], policy: Policy) {
+  const left = Math.max(0, secondsLeft(rows, policy));
+  if (left <= 0 && rows.some(({ turns, outcome }) => turns > 0 && outcome?.status !== "skipped")) return undefined;
 
   // A failure ends the loop. A hunt first tries the smaller combinations again.
   const failed = policy.mayContinue ? undefined : rows.find(hasFailed);
@@ -126,7 +150,7 @@ export function chooseTurn(rows: readonly Row<Outcome>[], policy: Omit<Policy, "
   return { at, limit: isLast ? share : doubled };
 }
 
-function secondsLeft(rows: readonly Row<Outcome>[], { seconds = Infinity }: Omit<Policy, "signal">): number {
+function secondsLeft(rows: readonly Row<Outcome>[], { seconds = Infinity }: Policy): number {
   return rows.reduce((left, row) => left - row.seconds, seconds);
 }
 

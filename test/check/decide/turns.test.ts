@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { chooseTurn, type Outcome, type Policy, type Row } from "../../../src/cli/each/turns.js";
+import { recall } from "../../../src/check/decide/recall.js";
+import { chooseTurn, type Outcome, type Policy, type Row } from "../../../src/check/decide/turns.js";
 
 /** How a combination ends, and after how many seconds of one turn. */
 type Need = readonly [status: Outcome["status"], seconds: number];
@@ -7,13 +8,13 @@ type Need = readonly [status: Outcome["status"], seconds: number];
 const ENDLESS: Need = ["holds", Infinity];
 
 /** Returns each turn as `row:limit`, with a clock that only the turns advance. */
-function listTurns(needs: readonly Need[], policy: Omit<Policy, "signal">): string {
+function listTurns(needs: readonly Need[], policy: Policy): string {
   const rows = needs.map((): Row<Outcome> => ({ values: {}, turns: 0, limit: 0, seconds: 0 }));
   const turns: string[] = [];
   for (let next = chooseTurn(rows, policy); next && turns.length < 50; next = chooseTurn(rows, policy)) {
     const { at, ...changes } = next;
     const [row, [status, seconds]] = [rows[at] as Row<Outcome>, needs[at] as Need];
-    const outcome: Outcome = seconds <= next.limit ? { status } : { status: "incomplete", isOutOfTime: true };
+    const outcome: Outcome = recall(seconds <= next.limit ? { status } : { status: "incomplete", isOutOfTime: true });
     const spent = row.seconds + Math.min(seconds, next.limit);
     rows[at] = { ...row, ...changes, outcome, turns: row.turns + 1, seconds: spent };
     turns.push(`${at}:${next.limit}`);
@@ -58,7 +59,7 @@ it("the turns of a hunt double, and after a find each smaller combination has on
 
 it("with `continue`, a hunt gives further turns to a combination that has failed", () => {
   const rows = [
-    { values: {}, turns: 1, limit: 1, seconds: 1, outcome: { status: "fails", isOutOfTime: true } as const },
+    { values: {}, turns: 1, limit: 1, seconds: 1, outcome: recall({ status: "fails", isOutOfTime: true } as const) },
   ];
   expect(chooseTurn(rows, { isHunt: true, mayContinue: true })).toEqual({ at: 0, limit: 2 });
 });

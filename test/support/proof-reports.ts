@@ -1,0 +1,9 @@
+import * as json from "../../src/prove/report/json.js";
+import * as text from "../../src/prove/report/text.js";
+import { forAnyResult } from "./reports.js";
+
+/* Like reports.ts, for proofs. */
+
+export const formatProof = forAnyResult(text.formatProof);
+export const formatProofJson = forAnyResult(json.formatProofJson);
+export const formatSettled = forAnyResult(text.formatSettled);
