@@ -78,6 +78,14 @@ export function changedFiles(spec: SpecInput, other: SpecInput): readonly string
   ];
 }
 
+/** Returns a spec in which these files are as in another one. Those that the other one lacks are removed. */
+export function withFilesOf(spec: SpecInput, other: SpecInput, names: readonly string[]): SpecInput {
+  const copied = names.reduce((each, name) => withText(each, name, textOf(other, name)), spec);
+  const isKept = (name: string): boolean => !names.includes(name) || Object.hasOwn(other.files ?? {}, name);
+  const files = copied.files && Object.fromEntries(Object.entries(copied.files).filter(([name]) => isKept(name)));
+  return { ...copied, ...(files && { files }) };
+}
+
 /** Returns a spec with the texts of another one. */
 export function withTextsOf(spec: SpecInput, { text, files }: SpecInput): SpecInput {
   return { ...spec, text, ...((files ?? spec.files) && { files }) };

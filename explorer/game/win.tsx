@@ -1,5 +1,3 @@
-import { isEmbedded } from "../page/session/embedded.js";
-import { addEntry } from "../page/session/navigation.js";
 import type { Session, Shown } from "../page/session/session.js";
 import { CorrectLink, correctionOf } from "../page/site-links.jsx";
 import { useReply } from "../page/widgets/use-reply.js";
@@ -14,7 +12,6 @@ export function RightModel({ session, spec }: { readonly session: Session; reado
   if (correctionOf(spec) !== undefined && !session.edits.isUnsaved.value) return <CorrectLink spec={spec} />;
   if (model === undefined) return null;
   const open = (): void => {
-    if (!isEmbedded) addEntry(session);
     session.open({ ...session.spec.peek(), model, constants: {}, allClaims: undefined }).catch(session.reportError);
   };
   return (

@@ -1,5 +1,6 @@
 import { useComputed } from "@preact/signals";
 import { ComparisonWindow } from "../diagrams/two-runs-window.jsx";
+import { ResumeOffer } from "../game/resume-offer.jsx";
 import { weaknessOf } from "../induction/weakness.js";
 import { EditNotices, UnsavedEdits } from "./files/edit-notices.jsx";
 import { ShareDialog } from "./files/share.jsx";
@@ -112,6 +113,7 @@ function ViewPane({ session }: Props) {
     <div class="view-pane">
       {hasResult && !isGame && <Result session={session} />}
       {isGame && !hasState && <Loading />}
+      <ResumeOffer session={session} />
       {!isGame && <ReplayOffer session={session} />}
       {hasRun && !isGame && <RunCaption session={session} />}
       {(tab === "Space-time" || tab === "Steps") && <CallsPanel session={session} />}

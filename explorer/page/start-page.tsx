@@ -8,7 +8,8 @@ import { followResults } from "./first-view.js";
 import { listenToKeys } from "./keys.js";
 import { offerScene } from "./scene-offer.js";
 import { followHost, isEmbedded } from "./session/embedded.js";
-import { startNavigation } from "./session/navigation.js";
+import { keepGames } from "./session/left-game.js";
+import { addEntryOfGame, startNavigation } from "./session/navigation.js";
 import { Session } from "./session/session.js";
 import { restoreTheme } from "./theme.js";
 import { Loading } from "./widgets/loading.jsx";
@@ -20,6 +21,7 @@ export async function startPage(worker: Worker): Promise<void> {
   followResults(session);
   offerScene(session);
   endGameWithoutScene(session);
+  keepGames(session, (game) => addEntryOfGame(session, game));
   // A link to a run or a lab needs the worker. Until that answers, the session has only an empty spec.
   render(<Loading />, document.body);
   if (isEmbedded) followHost(session);

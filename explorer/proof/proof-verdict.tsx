@@ -1,5 +1,6 @@
 import { describeWholeModel } from "../../src/base/whole-steps.js";
 import { joinWords } from "../../src/report/phrases.js";
+import { NotChecked } from "../page/files/left-out.jsx";
 import { SpecErrors } from "../page/result/spec-errors.jsx";
 import type { Session } from "../page/session/session.js";
 import { ProofLink } from "../page/site-links.jsx";
@@ -50,10 +51,12 @@ export function ProofVerdict({ session, job, isLemma }: VerdictProps) {
     (table && headlineOf(table, isLemma)) ??
     (failure ? { tone: "warn", title: TITLES[failure.kind], text: describeFailure(failure) } : progressOf(job));
   const hasProof = table?.status === "proved" && tone !== "expected";
+  const leftOut = session.edits.leftOutOf(job.spec);
   return (
-    <div class={`verdict ${tone}`} role="status">
+    <div class={`verdict ${tone === "good" && leftOut.length > 0 ? "warn" : tone}`} role="status">
       <strong>
         <Prose text={title} />
+        {table && <NotChecked files={leftOut} />}
       </strong>
       <p aria-hidden={tone === "running"}>
         <Prose text={text} />

@@ -192,6 +192,90 @@ describe.skipIf(chromium === undefined)("the page of `everystep explore`", () =>
     await expectIn("up.steps", mine);
   });
 
+  const STAIR = {
+    "main.steps": 'spec S\nvar x: 0..9 = 0\ninclude "up.steps"\ninclude "claims.steps"\n',
+    "up.steps": 'part of "main.steps"\naction Up { x := (x + 1) mod 10 }\n',
+    "claims.steps": 'part of "main.steps"\ninvariant Low: x < 10\n',
+  };
+  const MODULES = {
+    "Main.tla": "---- MODULE Main ----\nEXTENDS Up, Claims\n====\n",
+    "Main.cfg": "INIT Init NEXT Next INVARIANT Low",
+    "Up.tla": "---- MODULE Up ----\nVARIABLE x\nInit == x = 0\nNext == x' \\in {0, 1}\n====\n",
+    "Claims.tla": "---- MODULE Claims ----\nEXTENDS Up\nLow == x \\in {0, 1}\n====",
+  };
+
+  async function exploreFiles(texts: Readonly<Record<string, string>>) {
+    const folder = temporaryFolder();
+    const write = (name: string, text: string) => writeFileSync(join(folder, name), text);
+    for (const [name, text] of Object.entries(texts)) write(name, text);
+    const [main = ""] = Object.keys(texts);
+    const page = await open(await newProfile(), (await explore(join(folder, main))).address);
+    const show = async (name: string, text: string): Promise<void> => {
+      await page.getByRole("navigation", { name: "Files" }).getByRole("button", { name, exact: true }).click();
+      await expectSource(page).toBe(text.replaceAll("\n", ""));
+    };
+    const replace = async (name: string, text: string): Promise<void> => {
+      await show(name, texts[name] ?? "");
+      await focusEditor(page);
+      await page.keyboard.press("Control+a");
+      await page.keyboard.insertText(text);
+    };
+    return { folder, page, write, show, replace };
+  }
+
+  it.each([
+    [STAIR, "claims.steps", "rules.steps", 'part of "main.steps"\ninvariant Low: x < 1\n'],
+    [MODULES, "Claims.tla", "Rules.tla", "---- MODULE Claims ----\nEXTENDS Up\nLow == x = 0\n===="],
+  ])("says that a renamed file is left out, and moves its edits: %#", async (texts, old, renamed, edited) => {
+    const { folder, page, write, replace } = await exploreFiles(texts);
+    await replace(old, edited);
+    const stemOf = (name: string): string => name.replace(/\.\w+$/, "");
+    renameSync(join(folder, old), join(folder, renamed));
+    for (const [name, text] of Object.entries(texts))
+      write(name === old ? renamed : name, text.replace(stemOf(old), stemOf(renamed)));
+    await expectText(page, ".left-out > span").toContain(`${old} is no part of the spec`);
+    await click(page, "Keep my edits");
+    await page.reload();
+    await expectText(page, ".verdict.warn strong").toMatch(
+      new RegExp(`^Holds.* Not checked: ${old}, which is no part`),
+    );
+    expect(await page.locator(".files s").allTextContents()).toEqual([old]);
+    await click(page, "Move the edits");
+    await expectVerdict(page).toBe("Fails: Low.");
+    await expectText(page, ".unsaved").toContain(`The page never writes ${renamed}.`);
+    expect(await page.locator(".notice, .files s").count()).toBe(0);
+  });
+
+  it("names a part beside each verdict once the page has dropped its `include`", async () => {
+    const { page, replace } = await exploreFiles(STAIR);
+    await replace("main.steps", STAIR["main.steps"].replace('include "claims.steps"', "invariant Any: x >= 0"));
+    await click(page, "Check");
+    await expectText(page, ".verdict.warn strong").toMatch(/^Holds.* Not checked: claims.steps/);
+    await click(page, "Prove");
+    await expectText(page, ".verdict.warn strong").toMatch(/^Proved.* Not checked: claims.steps/);
+  });
+
+  it("shows only the file with a conflict, and restores its edits beside later ones", async () => {
+    const { page, write, show } = await exploreFiles(STAIR);
+    const [up, claims] = [STAIR["up.steps"], STAIR["claims.steps"]];
+    await show("up.steps", up);
+    await append(page, "// mine");
+    await show("claims.steps", claims);
+    await append(page, "// too");
+    write("claims.steps", `${claims}// theirs`);
+    await click(page, "Show the file");
+    await expectText(page, ".offer").toContain("unsaved edits of claims.steps from");
+    await show("claims.steps", `${claims}// theirs`);
+    await show("up.steps", `${up}// mine`);
+    await append(page, " later");
+    await click(page, "Restore");
+    await expectText(page, ".conflict").toMatch(/^claims.steps has changed/);
+    await poll(() => page.evaluate("localStorage.length")).toBe(1);
+    await page.reload();
+    await show("claims.steps", `${claims}// too`);
+    await show("up.steps", `${up}// mine later`);
+  });
+
   it.each([
     ["race.steps", race, "Fails: Alone."],
     ["M.tla", "---- MODULE M ----\nVARIABLE x\nInit == x = 0\nNext == x' = 1\nNil == x = 0\n====", "Fails: Nil."],

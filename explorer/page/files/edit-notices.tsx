@@ -4,6 +4,7 @@ import { isDisconnected, readError } from "../session/live.js";
 import { openDraft, revert } from "../session/navigation.js";
 import type { Session } from "../session/session.js";
 import { Prose } from "../widgets/prose.jsx";
+import { LeftOutNotice } from "./left-out.jsx";
 import { download, nameOf } from "./local-files.js";
 
 /** The notices above the page that keep edits from being lost. */
@@ -11,6 +12,7 @@ export function EditNotices({ session }: { readonly session: Session }) {
   const { edits } = session;
   const offered = edits.offered.value;
   const conflicts = edits.conflicts.value;
+  const leftOut = edits.leftOutOf(session.spec.value).filter((name) => edits.unsaved.value.includes(name));
   const refused = [...unstored.value.values()];
   return (
     <>
@@ -23,7 +25,7 @@ export function EditNotices({ session }: { readonly session: Session }) {
           <button type="button" onClick={() => edits.update({ conflicts: [] })}>
             Keep my edits
           </button>
-          <button type="button" onClick={() => revert(session)}>
+          <button type="button" onClick={() => revert(session, conflicts)}>
             Show the file
           </button>
           <button type="button" onClick={() => download(session.spec.value, session.edits.unsaved.value)}>
@@ -31,6 +33,9 @@ export function EditNotices({ session }: { readonly session: Session }) {
           </button>
         </div>
       )}
+      {leftOut.map((file) => (
+        <LeftOutNotice key={file} session={session} file={file} />
+      ))}
       {offered && (
         <div class="notice offer" role="status">
           <span>
@@ -106,7 +111,7 @@ export function UnsavedEdits({ session }: { readonly session: Session }) {
         <button
           type="button"
           title="Show the original text, and keep the edits as a draft"
-          onClick={() => revert(session)}
+          onClick={() => revert(session, session.edits.unsaved.value)}
         >
           Revert
         </button>

@@ -7,6 +7,7 @@ import { changedFiles, isProposed } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import type { CheckProgress, CheckReport, Outcome } from "../../worker/check.js";
 import type { LabReport } from "../../worker/lab.js";
+import { NotChecked } from "../files/left-out.jsx";
 import { activeTab, hasDetails, hasScene, isCalm, isNarrow } from "../layout.js";
 import { labOf } from "../session/lab.js";
 import type { Session } from "../session/session.js";
@@ -113,8 +114,12 @@ function Done({ session, spec, report }: DoneProps) {
   const isOutdated = Boolean(surprises?.length) && original !== undefined && changedFiles(spec, original).length > 0;
   const isExpected = surprises === undefined || isOutdated ? status === "holds" : surprises.length === 0;
   const remark = isOutdated ? undefined : report.remark;
+  const leftOut = session.edits.leftOutOf(spec);
   const tones = isExpected
-    ? { holds: report.hasGap ? "warn" : isProposed(spec) ? "expected" : "good", fails: "expected" }
+    ? {
+        holds: report.hasGap || leftOut.length > 0 ? "warn" : isProposed(spec) ? "expected" : "good",
+        fails: "expected",
+      }
     : { holds: "warn", fails: "bad" };
   // Any other failure would come first.
   if (outcomes[0]?.weakness !== undefined) tones.fails = "weak";
@@ -137,6 +142,7 @@ function Done({ session, spec, report }: DoneProps) {
         <div class="headline">
           <strong>
             <Prose text={isBrief && isCalm.value ? headline.replace(ASIDES, "") : headline} />
+            <NotChecked files={leftOut} />
           </strong>{" "}
           <Meaning status={status} outcomes={outcomes} shown={session.shown.value?.outcome} />
           {remark && <span class="remark">{remark}</span>}

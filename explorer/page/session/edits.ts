@@ -1,8 +1,9 @@
 import { computed, type ReadonlySignal, signal } from "@preact/signals";
 import { isSameDatum } from "../../../src/report/plain-data.js";
-import { changedFiles, editableFiles, isConfig, textOf, withText } from "../../spec-texts.js";
+import { changedFiles, editableFiles, isConfig, textOf, withFilesOf, withText } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import { type Draft, deleteDraft, type Origin, readDraft, readDrafts, saveDraft } from "./drafts.js";
+import { usedFiles } from "./used-files.js";
 
 /** The difference between the text in the page and the spec that was opened, and the draft that keeps it. */
 export class Edits {
@@ -47,6 +48,11 @@ export class Edits {
     this.#stored = spec;
   }
 
+  /** Returns the tabs that a check of this spec does not read. */
+  leftOutOf(spec: SpecInput): readonly string[] {
+    return this.files.value.slice(1).filter((name) => !usedFiles(spec).has(name));
+  }
+
   showFile(name: string): void {
     this.#chosenFile.value = name;
   }
@@ -68,12 +74,12 @@ export class Edits {
   }
 
   /** Brings the draft up to date. If another tab has changed it meanwhile, this page starts a draft of its own. */
-  store(): void {
-    const [origin, spec] = [this.origin.peek(), this.spec.peek()];
+  store(spec = this.spec.peek()): void {
+    const origin = this.origin.peek();
     if (origin === undefined) return;
     const stored = origin.draftId === undefined ? undefined : readDraft(origin.draftId);
     const ownId = stored && this.#stored && isSameText(stored.spec, this.#stored) ? stored.origin.draftId : undefined;
-    if (!this.isUnsaved.peek()) {
+    if (editedFiles(spec, origin.original).length === 0) {
       if (ownId !== undefined) deleteDraft(ownId);
       if (origin.draftId !== undefined) this.update({ draftId: undefined, conflicts: [] });
       return;
@@ -83,6 +89,14 @@ export class Edits {
     saveDraft({ spec, origin: { ...origin, draftId }, time });
     this.#stored = spec;
     if (draftId !== origin.draftId) this.update({ draftId });
+  }
+
+  /** Leaves only the edits of these files in the draft. Returns the other edited files, which then need a new one. */
+  setAside(names: readonly string[]): readonly string[] {
+    const others = this.unsaved.peek().filter((name) => !names.includes(name));
+    const original = this.origin.peek()?.original;
+    if (original !== undefined) this.store(withFilesOf(this.spec.peek(), original, others));
+    return others;
   }
 }
 

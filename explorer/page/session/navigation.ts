@@ -1,18 +1,19 @@
 import { effect } from "@preact/signals";
 import { isSameDatum } from "../../../src/report/plain-data.js";
 import { proofChoices } from "../../proof/choices.js";
-import { isTla, withTextsOf } from "../../spec-texts.js";
+import { changedFiles, isTla, textOf, withFilesOf, withText } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import { bundledText } from "../../worker/spec-files.js";
-import { nameOf, newSpec } from "../files/local-files.js";
+import { nameOf, newSpec, stemOf } from "../files/local-files.js";
 import { keepsEditor } from "../first-view.js";
 import { activeTab, isCalm, isSceneTable, openTab, restoreTab, type Tab } from "../layout.js";
 import { isSourceVisible } from "../panels.js";
 import { MENU, openDialog } from "../widgets/dialog.jsx";
 import { attempt, type Draft, type Origin, parseOrigin, unstored } from "./drafts.js";
 import { forgetEarlierRun } from "./earlier-run.js";
-import { mergeFile } from "./edits.js";
+import { editedFiles, mergeFile } from "./edits.js";
 import { firstExerciseLine, withHandout } from "./lab.js";
+import { forgetGame, type Game } from "./left-game.js";
 import { optional, parsePath, parseSnapshot, readLink, type Snapshot, usableLinkTo } from "./link.js";
 import { linkBase } from "./link-base.js";
 import { followFile } from "./live.js";
@@ -71,10 +72,12 @@ export function startNavigation(session: Session): Promise<void> {
   return openEntry(session).catch(session.reportError);
 }
 
-/** Continues in a new history entry, so that Back returns to the page as it is now. */
-export function addEntry(session: Session): void {
-  save(session);
-  history.pushState(history.state, "");
+/** Continues in a new history entry, so that Back returns to a game. Back must not undo an edit. */
+export function addEntryOfGame(session: Session, { spec, walk }: Game): void {
+  if (!maySave || changedFiles(spec, session.spec.peek()).length > 0) return;
+  const entry = takeEntry(session);
+  history.replaceState({ ...entry, spec, walk, run: undefined, tab: "Scene", isPlaying: true } satisfies Entry, "");
+  history.pushState(entry, "");
 }
 
 /** Opens a spec, or the bundled spec with this path, in a new history entry. */
@@ -99,22 +102,41 @@ export function openDraft(session: Session, draft: Draft): void {
     return;
   }
   save(session);
-  const { spec, conflicts } = mergeFile(draft.spec, draft.origin, open.original);
-  const hadEdits = session.edits.isUnsaved.peek();
-  session.edits.start({ ...open, draftId: draft.origin.draftId, conflicts }, spec);
+  const { edits } = session;
+  const drafted = mergeFile(draft.spec, draft.origin, open.original);
+  const names = editedFiles(drafted.spec, open.original);
+  const isReplacing = edits.unsaved.peek().some((name) => names.includes(name));
+  const kept = edits.setAside(names);
+  const spec = withFilesOf(drafted.spec, session.spec.peek(), kept);
+  const conflicts = [...drafted.conflicts, ...kept.filter((name) => open.conflicts?.includes(name))];
+  edits.start({ ...open, draftId: draft.origin.draftId, conflicts }, draft.spec);
   session.open(spec).catch(session.reportError);
-  if (hadEdits) session.edits.offerDraft();
+  save(session);
+  if (isReplacing) edits.offerDraft();
 }
 
-/** Returns to the original text. The edits stay as a draft, which the page offers to restore. */
-export function revert(session: Session): void {
+/** Returns to the original texts of these files. Their edits stay as a draft, which the page offers to restore. */
+export function revert(session: Session, names: readonly string[]): void {
   const origin = session.edits.origin.peek();
   if (origin === undefined) return;
-  save(session);
-  const spec = withTextsOf(session.spec.peek(), origin.original);
-  session.edits.start({ original: origin.original, fileId: origin.fileId }, spec);
+  const kept = session.edits.setAside(names);
+  const spec = withFilesOf(session.spec.peek(), origin.original, names);
+  const conflicts = kept.filter((name) => origin.conflicts?.includes(name));
+  session.edits.start({ original: origin.original, fileId: origin.fileId, conflicts }, spec);
   session.open(spec).catch(session.reportError);
+  save(session);
   session.edits.offerDraft();
+}
+
+/** Gives the text of a tab to another file, which has no edits. */
+export function moveEdits(session: Session, from: string, to: string): void {
+  const [spec, origin] = [session.spec.peek(), session.edits.origin.peek()];
+  if (origin === undefined) return;
+  const own = textOf(spec, from);
+  const text = isTla(spec) ? own.replace(/(-{4}\s*MODULE\s+)\w+/, (_, head) => head + stemOf(to)) : own;
+  session.edits.update({ conflicts: session.edits.conflicts.peek().filter((name) => name !== from) });
+  session.open(withText(withFilesOf(spec, origin.original, [from]), to, text)).catch(session.reportError);
+  session.edits.showFile(to);
 }
 
 export function takeSnapshot(session: Session): Snapshot {
@@ -230,6 +252,7 @@ function show(session: Session, entry: Entry): void {
   // A link to another model of this spec shows what it announces, and no replay.
   if (run !== undefined || isPlaying || (origin === undefined && spec.file === session.spec.peek().file))
     forgetEarlierRun();
+  forgetGame();
   const position = entry.position ?? walk?.position;
   const opening = session.open(spec, { walk, run, position, verdict, isPlaying, result: savedResultOf(spec) });
   opening.then(() => renewAddress(session, spec)).catch(session.reportError);
