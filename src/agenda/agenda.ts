@@ -2,6 +2,7 @@ import { present } from "../base/present.js";
 import { type Clock, mustYield, startClock } from "../check/clock.js";
 import { staysInside } from "../check/hangs/rising-loops.js";
 import type { InternalOptions } from "../check/options.js";
+import { listRealFailures } from "../check/outcome/false-alarms.js";
 import type { Profile } from "../check/outcome/profile.js";
 import { shortestFailureIn } from "../check/outcome/trace.js";
 import type { PausedSearch } from "../check/running/pauses.js";
@@ -192,7 +193,8 @@ export class Agenda {
   /** See `Turn.found`. */
   found(given: Find, finder: string): void {
     const find = this.model.passed ? withoutPassed(given, this.model.passed) : given;
-    if (find === undefined) return;
+    // A hunt has no other search that would report the gap.
+    if (find === undefined || !(this.options.hunt || listRealFailures(find, this.model))) return;
     this.#finds.push(withFinder(find, finder));
     this.#finds.sort((one, other) => shortestFailureIn(one) - shortestFailureIn(other));
     this.facts.hasFailure = true;

@@ -11,10 +11,12 @@ import { checkInductiveSteps } from "./induction.js";
 import { MemoryWatch } from "./memory-watch.js";
 import type { CheckOptions } from "./options.js";
 import { violatedInSearch } from "./outcome/claim-outcome.js";
+import { withGapsOfFailures } from "./outcome/false-alarms.js";
 import { grantAcceptance } from "./outcome/grant-holds.js";
 import { profileOf } from "./outcome/profile.js";
 import { findPointsOfNoReturn, NO_CHOICES } from "./point-of-no-return.js";
 import type { ExploredCheck } from "./running/plan.js";
+import { WORK_EXHAUSTED } from "./running/work-budget.js";
 import type { TemporalOutcomes } from "./temporal/claims.js";
 
 /** A check whose verdicts are final. */
@@ -79,9 +81,8 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
   });
   const states = searchResult.insideStates?.bind(searchResult);
   const numbered = searchResult.numberedStates?.();
-  const concluded = grantAcceptance(
-    engine.conclude?.(result, { states, numbered, stop }, check.plan.reduction.isBroken) ?? result,
-  );
+  const whole = engine.conclude?.(result, { states, numbered, stop }, check.plan.reduction.isBroken) ?? result;
+  const concluded = grantAcceptance(withGapsOfFailures(whole, model));
   const original = model.reduction?.original ?? model;
   const mayOmit = concluded.status !== "fails" && !options.isVariant;
   const omissions = mayOmit ? listOmissions(original) : [];
@@ -100,7 +101,7 @@ function cutOf(
   const { maxStates, maxDepth, seconds, signal, memory, disk } = options;
   switch (end) {
     case "max-states":
-      return { kind: end, limit: maxStates ?? 0 };
+      return { kind: end, limit: failure === WORK_EXHAUSTED ? states : (maxStates ?? 0) };
     case "max-depth":
       return { kind: end, limit: maxDepth ?? 0 };
     case "stopped":

@@ -5,7 +5,7 @@ import type { CheckResult, ClaimResult } from "../engine/result.js";
 import type { FaultKind } from "../engine/transition-system.js";
 import { listUnmet } from "./expectations.js";
 import { PAST_FAILURE } from "./further/budgets.js";
-import type { CheckOptions } from "./options.js";
+import type { Request } from "./options/request.js";
 import { isGranted, isUnrefutedInside } from "./outcome/grant-holds.js";
 import { hasEndedAtAnswer } from "./test-answer.js";
 
@@ -15,7 +15,7 @@ export function expectsOneFailure({ expectations: [only, other] }: ChosenModel):
 }
 
 /** Returns the options of the search that goes on after the one expected failure; undefined if none is needed. */
-export function optionsPastFailure(first: CheckResult, chosen: ChosenModel): CheckOptions | undefined {
+export function optionsPastFailure(first: CheckResult, chosen: ChosenModel): Request | undefined {
   const { exact, cut, counts, claims } = first;
   const isOpen = !exact || claims.some((claim) => claim.status === "undecided" && !isUnrefutedInside(claim));
   const isAtFailure =
@@ -24,7 +24,7 @@ export function optionsPastFailure(first: CheckResult, chosen: ChosenModel): Che
   const values = claims.flatMap(({ trace }) => trace?.states.at(-1)?.values ?? []);
   const hasCollections = values.some((value) => typeof value === "object" && value !== null && !("string" in value));
   const maxDepth = hasCollections ? counts.depth + PAST_FAILURE.depth : undefined;
-  return { continue: true, maxStates: counts.states + PAST_FAILURE.states, maxDepth };
+  return { continue: true, maxStates: counts.states + PAST_FAILURE.states, maxDepth, knownStates: counts.states };
 }
 
 /** A value that grows without end reaches one of these. That is no mistake in a module whose claim has failed. */

@@ -19,6 +19,8 @@ export interface Fault {
   readonly hint?: string | undefined;
   /** Present if two writes of one safe register overlap. JSON leaves it out. */
   readonly isOverlap?: true | undefined;
+  /** Present if TLA+ has reached a limit of Everystep, which is no error of the spec. Only `tlc` reports it as one. */
+  readonly isAtLimit?: true | undefined;
   /** Present if a TLA+ postcondition is false, or a predicate of `_POSSIBLE` never true. JSON leaves it out. */
   readonly isUnmet?: true | undefined;
   /** Present if the message ends with the sentence of an `assert`. JSON leaves it out. */

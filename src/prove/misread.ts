@@ -1,15 +1,18 @@
-import { type Gap, gapsOf } from "../engine/remarks/gap.js";
+import { EDITED_OVERRIDE, type Gap, gapsOf } from "../engine/remarks/gap.js";
 import { type ClaimProof, type ProofResult, type ProofVerdict, worstOf } from "./result.js";
 
 export function explainGap({ reason, code }: Gap): string {
   return /^W\d/.test(code) ? `${reason}: see the warning ${code}` : reason;
 }
 
-/** Leaves each proved verdict undecided that a gap concerns. */
+/** Leaves each proved verdict undecided that a gap concerns. An edited override also takes a violation. */
 export function withoutProofsOf(result: ProofResult, gaps: readonly Gap[], explain: (gap: Gap) => string): ProofResult {
   if (gaps.length === 0) return result;
   const withheld = (verdict: ProofVerdict, name?: string): ProofVerdict | undefined => {
-    const [gap] = verdict.status === "proved" ? gapsOf(name, gaps) : [];
+    const { status } = verdict;
+    const gap = gapsOf(name, gaps).find(
+      ({ code }) => status === "proved" || (status === "fails" && code === EDITED_OVERRIDE),
+    );
     return gap && { status: "undecided", reason: explain(gap) };
   };
   const claims = result.claims.map((claim): ClaimProof => {

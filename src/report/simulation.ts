@@ -115,14 +115,14 @@ export function formatVerdict(result: Decided<SimulationResult>, style: Style, s
 }
 
 /** `98 of full length, 2 ended in a deadlock` */
-function formatEndings({ runs, endings: ended, checked }: SimulationResult): string {
+function formatEndings({ runs, endings: ended, checked, gaps }: SimulationResult): string {
   const bounds = checked.some(({ linearizable }) => linearizable) ? " or a bound such as `pending max`" : "";
   const words: readonly (readonly [number, string])[] = [
     [ended.length, "of full length"],
     [ended.done, "ended as the spec allows"],
     [ended.deadlock, "ended in a deadlock"],
     [ended.constraint, `left a constraint${bounds}`],
-    [ended.violation, "ended in a violation"],
+    [ended.violation, gaps ? "ended early" : "ended in a violation"],
     [Object.values(ended).reduce((left, count) => left - count, runs), "stopped"],
   ];
   return words

@@ -87,8 +87,47 @@ describe("the search without a view", () => {
   });
 });
 
+describe("the budget of that search", () => {
+  const noteOf = async (body: string, config: string) =>
+    (await check(modelOf(body, config))).remarks.find(({ code }) => code === "search without view")?.message;
+
+  it("grows with the first search", async () => {
+    const body = retry("2").replace("% 3", "% 110000").replace("tries = 2", "tries = 2 /\\ a = 50000");
+    const { status, counts } = await check(modelOf(body.replace("tries < 2", "a = 0 /\\ tries < 2"), SAFE));
+    expect([status, counts.states]).toEqual(["fails", 110_000]);
+  });
+
+  it.each([
+    ["an invariant", "INVARIANT Wide"],
+    ["a property", "PROPERTY Often"],
+  ])("counts the work of %s", async (_, claim) => {
+    const body = `VARIABLES x, n Init == x = 0 /\\ n = 0 Next == x' = 1 - x /\\ n' = n + 1 View == x
+      Wide == \\A i, j, k \\in 1..n : i + j + k > x  Often == []<>Wide`;
+    expect(await noteOf(body, `VIEW View ${claim}`)).toMatch(/cut off after 1?\d\d states/);
+  });
+});
+
 describe("if that search does not end", () => {
   const limited = { maxStates: 500 };
+  const checkCounter = (claim: string, next: string, comment = "") => {
+    const body = `VARIABLE x Init == x = 0 Next == ${next} View == x % 2 Live == ${claim}
+      Spec == Init /\\ [][Next]_x /\\ WF_x(Next)`;
+    const config = { name: "M.cfg", text: `SPECIFICATION Spec VIEW View PROPERTY Live${comment}` };
+    return checkBoth(modelOf(body, "", { config }), limited);
+  };
+
+  it.each(["", accepting("Live")])("a loop that only the view closes decides nothing", async (comment) => {
+    const { status, claims } = await checkCounter("<>(x = 5)", "x' = x + 1", comment);
+    expect([status, claims[1]?.status, claims[1]?.trace]).toEqual(["incomplete", "undecided", undefined]);
+  });
+
+  it.each([
+    ["a real loop", "<>(x = 5)", "x' = (IF x = 1 THEN 0 ELSE x + 1) \\/ (x > 0 /\\ x' = x + 2)"],
+    ["a loop that the view hides", "<>(x < 0)", "x' = x + 1 \\/ (x = 7 /\\ x' = 4)"],
+    ["the steps before the loop", "[](x = 0 => [](x = 0))", "x' = x + 1"],
+  ])("%s can still violate a property", async (_, claim, next) => {
+    expect((await checkCounter(claim, next)).status).toBe("fails");
+  });
 
   it("claims are undecided, and the advice leads to the violation", async () => {
     const model = modelOf(retry(ENDLESS).replace("tries = 2", "tries = 900"), SAFE);

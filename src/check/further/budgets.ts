@@ -1,7 +1,19 @@
 /*
  * The budgets of the searches that follow the first one, and the shares of a time limit. They count states, because
- * results state them as limits, and checkpoints name searches by them.
+ * results state them as limits, and checkpoints name searches by them. `WORK` ends a search whose states cost too much.
  */
+
+/**
+ * A further search may do `growth` times the work of the first one, and the spare work, which takes a few seconds. The
+ * units are those of base/meter.ts, or for `.steps` evaluated expressions.
+ */
+export const WORK = {
+  growth: 32,
+  spare: { tla: { generated: 30e6, reference: 30e6 }, steps: { generated: 4e9, reference: 100e6 } },
+};
+
+/** The search without an inexact `VIEW` may have `growth` times the states of the first one, and at least `states`. */
+export const WITHOUT_VIEW = { growth: 4, states: 100_000 };
 
 /** A copy of the spec may have `growth` times its states, steps and depth, and the spare ones. */
 export const COPIES = {

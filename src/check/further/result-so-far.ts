@@ -2,6 +2,7 @@ import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { describeFaults, headOf } from "../build-result.js";
 import { claimResults } from "../outcome/claim-outcome.js";
+import { withGapsOfFailures } from "../outcome/false-alarms.js";
 import type { PreparedCheck } from "../prepare.js";
 import type { SearchedCheck } from "../running/plan.js";
 import { undecidedResult } from "../undecided-result.js";
@@ -22,12 +23,13 @@ export function resultSoFar<S>(
   };
   if (!isReplayable(check)) return open;
   const found = plan.reduction.resultFor(search);
-  return {
+  const result: CheckResult = {
     ...open,
     status: found.verdicts.hasFailed ? "fails" : "incomplete",
     claims: claimResults(engine, found, selected, new Map()),
     faults: describeFaults(engine, found),
   };
+  return withGapsOfFailures(result, model);
 }
 
 /** A replay would repeat effects. The symmetry of TLA+ is only declared, and is tested when the search ends. */

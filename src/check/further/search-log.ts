@@ -135,8 +135,13 @@ export class SearchLog {
   }
 }
 
-/** Release 0.13.0 let claims hold under a view that is not exact. Such a search is repeated. */
+/**
+ * Under a view that is not exact, release 0.13.0 let claims hold, and 0.14.0 reported loops that only the view closes.
+ * Such a search is repeated.
+ */
 function trustsView(result: CheckResult): boolean {
+  const hasOpenLoop = result.claims.some(({ trace }) => trace?.loop?.back && trace.loop.back.accesses === undefined);
+  if (hasOpenLoop && result.gaps?.some(({ code }) => code === "view assumed")) return true;
   const view = listRemarks("finding", result).find((each) => each.code === "view assumed");
   if (view === undefined || !result.exact || result.gaps !== undefined) return false;
   return !result.claims.some(({ within }) => within.includes(subjectOf(view)));

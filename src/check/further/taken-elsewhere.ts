@@ -8,7 +8,7 @@ import type { InternalOptions } from "../options.js";
 
 /* The other models get a short search of their own, so the answer depends neither on their order nor on a shard. */
 
-const BUDGET = { maxStates: 100_000, maxSteps: 2_000_000 };
+const BUDGET = { maxStates: 100_000, maxSteps: 2_000_000, knownStates: 1 };
 
 /** Compiles a model. Returns undefined if it has errors. */
 export type OtherModel = () => Outline | undefined;

@@ -67,6 +67,8 @@ function variantChecker(result: CheckResult, options: InternalOptions, check: Ch
         ...budgetAfter(size, options),
         // After a cut-off, the checkpoint remains that of the model.
         ...(!result.exact && { ...limitsAfterCut(result, options), log: undefined }),
+        // A search without a limit on its steps has none on its work either.
+        ...(own.maxSteps === Infinity && { knownStates: undefined }),
         ...own,
         isVariant: true,
         seconds: rest.secondsLeft(),
@@ -103,6 +105,7 @@ export function budgetAfter(result: SearchSize, options: InternalOptions): Inter
     continue: true,
     maxStates: Math.min(COPIES.growth * counts.states + spare, max, options.maxStates ?? max),
     maxSteps: maxStepsAfter(result),
+    knownStates: counts.states,
     maxDepth: Math.min(
       COPIES.growth * counts.depth + COPIES.spareDepth[engine.name],
       options.maxDepth ?? Number.POSITIVE_INFINITY,

@@ -9,14 +9,14 @@ import type { Check, InternalOptions } from "../options.js";
 import { listUnrefuted, withUnfinished } from "../outcome/unfinished.js";
 import { onlyFailures } from "../outcome/untraced.js";
 import type { PausedSearch } from "../running/pauses.js";
+import { WITHOUT_VIEW } from "./budgets.js";
 import { isCutByCaller, searchBeside } from "./search-beside.js";
 
 /*
- * A `VIEW` that is not exact can hide a violation. So a short complete search under such a view is followed by one
- * without it. The result keeps the counts of the first search, which are those of TLC.
+ * A `VIEW` that is not exact can hide a violation. So a complete search under such a view is followed by one without
+ * it. The result keeps the counts of the first search, which are those of TLC.
  */
 
-const MAX_STATES = 100_000;
 const SPARE_DEPTH = 5000;
 const STEPS_PER_LOOK = 2000;
 const SEARCH = "the search without the `VIEW`";
@@ -29,14 +29,14 @@ export async function searchWithoutView(
   clock: Clock,
 ): Promise<{ readonly result: CheckResult; readonly model: Outline }> {
   const language = languageOf(model);
-  const isShort = first.exact && first.cut === undefined && first.counts.states < MAX_STATES;
-  const view = isShort ? language.evaluating?.inexactView(model) : undefined;
+  const view = first.exact && first.cut === undefined ? language.evaluating?.inexactView(model) : undefined;
   if (view === undefined || view.isWriting) return { result: first, model };
 
   if (!options.hasOtherVersion) options.onProvisional?.(withUnfinished(first, SEARCH, listUnrefuted(first)));
   await options.reclaimMemory?.();
   const unviewed = present(language.evaluating?.apart(model));
   const beside = { options, clock, size: first, activity: "searching without the view" };
+  const budget = Math.max(WITHOUT_VIEW.states, WITHOUT_VIEW.growth * first.counts.states);
   const checkWhileSmall: Check = (each, own) =>
     checkClaims(each, own, async (paused) => endIfStatesGrow(paused, first, options));
   // Compiled code would meet the effect of a temporal claim only after the whole search, which then starts again.
@@ -46,10 +46,11 @@ export async function searchWithoutView(
     ...(isInterpreted && { engine: "reference" }),
     why: options.why,
     onDecided: onlyFailures(options.onDecided),
-    maxStates: Math.min(MAX_STATES, options.maxStates ?? MAX_STATES),
+    maxStates: Math.min(budget, options.maxStates ?? budget),
+    knownStates: first.counts.states,
     // The look at a partial graph has a limit of time, not of work.
     isTemporalAtEnd: true,
-    stepsPerTurn: STEPS_PER_LOOK,
+    stepsPerTurn: Math.max(STEPS_PER_LOOK, first.counts.steps / 16),
   });
   const isComplete = found.exact && found.cut === undefined;
   const joined = isComplete ? withVerdictsOf(found, first) : withFailuresOf(found, first);
@@ -61,7 +62,7 @@ export async function searchWithoutView(
 }
 
 /**
- * The states of a hidden log that gains an element with each step would take quadratic time and memory. After a
+ * The states of a hidden log that gains an element with each step would take quadratic memory. After a
  * failure, only `--continue` needs the other verdicts. Without it, the limit counts states in place of levels.
  */
 function endIfStatesGrow(

@@ -54,6 +54,8 @@ export interface Request extends PublicRequest {
   readonly maySeekBugs?: boolean | undefined;
   /** Stops the search like an interrupt, soon after it has taken more steps. */
   readonly maxSteps?: number | undefined;
+  /** Gives a further search a budget of work, relative to that of its first so many states. See `WorkBudget`. */
+  readonly knownStates?: number | undefined;
   /** True if no further search may decide the claims that a deadlock leaves undecided. */
   readonly endsAtDeadlock?: boolean | undefined;
   /** Looks for no violation of a temporal claim during the search. */

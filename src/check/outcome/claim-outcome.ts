@@ -5,6 +5,7 @@ import type { ClaimResult, ClaimStatus } from "../../engine/result.js";
 import type { PathState } from "../../search/path.js";
 import type { Verdicts } from "../../search/verdicts.js";
 import { confirmDeadlock, confirmedPath, confirmInside, confirmTruth, unconfirmed } from "./confirm.js";
+import { listRealFailures } from "./false-alarms.js";
 import { coverageOf, type Granted, grantHolds } from "./grant-holds.js";
 import type { SearchResult } from "./search-result.js";
 import { pathOfStep, placeOfFault, traceOf } from "./trace.js";
@@ -63,13 +64,14 @@ export function violatedInSearch<S, W>(
     step: undefined,
     trace: { states: [], variables: [] },
   }));
-  return claims.length + faults.length === 0 ? undefined : { claims, faults };
+  return listRealFailures({ claims, faults }, engine.model);
 }
 
 /** Announces that a temporal claim is violated. */
 export function announceViolation<S>(engine: Engine<S>, claim: number): void {
   const outline = claimOf(claim, engine.model);
-  if (!outline.isProviso) announce(engine, { claims: [claimResult(outline, UNTRACED)], faults: [] });
+  const found = { claims: [claimResult(outline, UNTRACED)], faults: [] };
+  if (!outline.isProviso) announce(engine, listRealFailures(found, engine.model));
 }
 
 function deadlockOutcome<S>(engine: Engine<S>, search: SearchResult<S>): Outcome {

@@ -71,6 +71,9 @@ export function faultResult<S>(
   { fault, during }: Pick<FoundFault<unknown>, "fault" | "during">,
   found: readonly PathState<S>[],
 ): FaultResult {
+  // No report has this trace, which would cost the evaluation many times over.
+  if (fault.isAtLimit && !engine.model.followsTlc)
+    return { fault, ...placeOfFault(engine, during, undefined), step: undefined, trace: traceOf(engine, []) };
   const path = during.kind === "step invariant" ? pathOfStep(engine, found, during.branch) : found;
   const last = path.at(-1);
   const step =

@@ -3,10 +3,11 @@ import { mustYield } from "../clock.js";
 import type { PreparedCheck } from "../prepare.js";
 import type { Search, StartedSearch } from "../search.js";
 import { graphClaims } from "../temporal/graph-claims.js";
+import { WORK_EXHAUSTED, WorkBudget } from "./work-budget.js";
 
 /*
- * The limits that no engine observes: `Outline.timeBound`, `Timing.deadline` and the memory of the interpreter. The
- * engine sees only that `stop` is true. For example, a TLA+ constraint on the duration stops the search like an
+ * The limits that no engine observes: `Outline.timeBound`, `Timing.deadline`, work, and the memory of the interpreter.
+ * The engine sees only that `stop` is true. For example, a TLA+ constraint on the duration stops the search like an
  * interrupt, and `explainEnd` then counts its queue as outside that constraint.
  */
 
@@ -15,6 +16,7 @@ export class SearchLimits<S> {
   readonly #deadline: number | undefined;
   /** Undefined while the search is being started, which may call `stop`. */
   #search: Search<S> | undefined;
+  #budget: WorkBudget<S> | undefined;
   #hasYielded = false;
 
   constructor(check: PreparedCheck<S>) {
@@ -23,16 +25,18 @@ export class SearchLimits<S> {
     this.#deadline = timeBound && check.clock.elapsed() + timeBound.seconds;
   }
 
-  watch({ search, engine }: StartedSearch<S>): void {
+  watch({ search, engine }: StartedSearch<S>): WorkBudget<S> {
     const { options, memory } = this.#check;
     if (engine.refused !== undefined) memory.limit = options.interpreterMemory ?? options.memory;
     options.onMemoryLimit?.(memory.limit);
     this.#search = search;
+    this.#budget = new WorkBudget(this.#check, engine.name);
+    return this.#budget;
   }
 
   readonly stop = (): boolean => {
     this.#hasYielded ||= this.#mustYield();
-    return this.#check.stop() || this.#isLate() || this.#hasYielded;
+    return this.#check.stop() || this.#isLate() || this.#hasYielded || this.#isOutOfWork();
   };
 
   /** Writes into the counters of a stopped search which of these limits has ended it. */
@@ -40,6 +44,8 @@ export class SearchLimits<S> {
     const { model, options, selected, memory, stop } = this.#check;
     const [{ timeBound }, { counters }] = [model, search];
     if (counters.end === "stopped" && memory.wasFull) counters.end = "memory";
+    if (counters.end === "stopped" && this.#budget?.isSpent)
+      Object.assign(counters, { end: "max-states", failure: WORK_EXHAUSTED });
     if (counters.end !== "stopped" || counters.failure !== undefined || !timeBound || !this.#isLate() || stop()) return;
     timeBound.onReached();
     // A saved search keeps its queue, and a temporal claim is undecided either way.
@@ -51,6 +57,10 @@ export class SearchLimits<S> {
 
   #isLate(): boolean {
     return this.#deadline !== undefined && this.#check.clock.elapsed() >= this.#deadline;
+  }
+
+  #isOutOfWork(): boolean {
+    return this.#budget?.isSpent === true && this.#search?.counters.end === undefined;
   }
 
   /** The temporal claims of a finished search keep all their time. */

@@ -5,6 +5,7 @@ import { startClock } from "../clock.js";
 import { HangSearch, hangClaims } from "../hangs/hang-search.js";
 import type { Failures } from "../monitor/monitored.js";
 import { claimOf } from "../outcome/claim-outcome.js";
+import { withGapsOfRuns } from "../outcome/false-alarms.js";
 import { selectClaims } from "../select-claims.js";
 import { simulationInRealTime } from "../time/real-time.js";
 import { withAlwaysInvariants } from "./properties.js";
@@ -72,5 +73,6 @@ async function simulateAndSeek(model: Outline, options: Options): Promise<Simula
     return isCut ? { ...listed, stopped: signal?.aborted ? "interrupted" : "time" } : listed;
   }
   const { stopped, earlierSamples, sampleSteps, ...kept } = listed;
-  return { ...kept, ...hang, status: "fails", sample: undefined, remarks: model.moduleRemarks ?? [] };
+  const remarks = model.moduleRemarks ?? [];
+  return withGapsOfRuns({ ...kept, ...hang, status: "fails", sample: undefined, remarks }, model);
 }

@@ -1,5 +1,7 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import type { Engine } from "../../engine/engine.js";
+import type { InexactView } from "../../engine/language.js";
 import type { Formula } from "../../engine/ltl.js";
 import type { FairGroup, Property, TemporalSemantics } from "../../engine/temporal.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
@@ -8,6 +10,7 @@ import { Unreceived } from "../../liveness/fair-loss.js";
 import { FALSE, type Kleene, type Lasso, TRUE, truthsAlong } from "../../liveness/lasso.js";
 import type { PredicateTable } from "../../liveness/product.js";
 import type { StateGraph } from "../../liveness/state-graph.js";
+import { stepTo } from "../../search/path.js";
 import { confirmInside, unconfirmed } from "../outcome/confirm.js";
 
 /*
@@ -26,6 +29,20 @@ export function* confirmBehaviour<S>(
   for (const state of states.slice(0, lasso.steps.length)) confirmInside(system, state);
   const [starved] = yield* starvedBy(states.slice(lasso.start), system, semantics);
   if (starved !== undefined) throw unconfirmed(`that a loop is fair to ${starved.name}`);
+}
+
+/** Returns the inexact `VIEW` by which a step of the lasso leads to its next state, if one does not really. */
+export function findJoiningView<S>(
+  { states, steps, start }: Lasso,
+  graph: StateGraph<S>,
+  { system, model }: Engine<S>,
+): InexactView | undefined {
+  const isReal = (step: number, at: number): boolean => {
+    const [from, to] = [present(states[at]), present(states[at + 1] ?? states[start])];
+    const found = step < 0 ? undefined : stepTo(system, graph.state(from), graph.branchOf(from, step));
+    return found === undefined || ("state" in found && !system.haveOtherValues?.(found.state, graph.state(to)));
+  };
+  return !graph.hasLoops || steps.every(isReal) ? undefined : model.language?.evaluating?.inexactView(model);
 }
 
 /**

@@ -15,6 +15,9 @@ export interface Gap {
   readonly claims?: readonly string[] | undefined;
 }
 
+/** The code of a gap for an operator with two meanings, the written one and TLC's. Not even a violation is certain. */
+export const EDITED_OVERRIDE = "own module";
+
 /** Returns a gap for each warning that the input is not read as it is written. */
 export function gapsOfWarnings(warnings: readonly Diagnostic[]): readonly Gap[] {
   const gaps = warnings.flatMap(({ code, misreading, hint }): Gap | [] => {

@@ -90,7 +90,7 @@ export interface ClaimJson
 }
 
 export interface FaultJson
-  extends Omit<Fault, "span" | "isOverlap" | "isUnmet" | "hasSentence">,
+  extends Omit<Fault, "span" | "isOverlap" | "isAtLimit" | "isUnmet" | "hasSentence">,
     At,
     Omit<FaultResult, "fault" | "subject" | "trace" | "choices"> {
   readonly trace: TraceJson;
@@ -244,7 +244,13 @@ export function toRemarksJson(remarks: readonly Remark[], source: Source | undef
 }
 
 export function toFaultJson(
-  { fault: { span, isOverlap, isUnmet, hasSentence, ...fault }, subject, trace, choices, ...place }: FaultResult,
+  {
+    fault: { span, isOverlap, isAtLimit, isUnmet, hasSentence, ...fault },
+    subject,
+    trace,
+    choices,
+    ...place
+  }: FaultResult,
   source: Source | undefined,
 ): FaultJson {
   return {

@@ -37,6 +37,7 @@ export function modelOf(
     ...(spec.pluscal.length > 0 && { pluscal: spec.pluscal }),
     ...((spec.isCorrected || spec.hasOverrides) && { isCorrected: true }),
     ...(spec.hasOverrides && { hasOverrides: true }),
+    ...(machine.options.staysInConstraints && { followsTlc: true }),
     moduleRemarks: spec.moduleNotes.map(({ code, span, message }) => remarkOn(code, { claims: [], span, message })),
     defaultConfig: defaultEntriesOf(spec.input.config),
     chosen: undefined,

@@ -12,9 +12,9 @@ import {
   isExplicit,
   kindOf,
   MAX_SET_SIZE,
+  TooLargeValue,
   tupleLength,
   type Value,
-  ValueError,
   valuesOf,
 } from "../values/index.js";
 
@@ -64,7 +64,7 @@ export function requireRoom(operator: string, size: number): void {
   if (size <= MAX_SET_SIZE) return;
   const most = MAX_SET_SIZE.toLocaleString("en-US");
   const hint = "check the spec with smaller constants, which can miss a bug that needs larger ones";
-  throw new ValueError("limit", `\`${operator}\` yields more than ${most} elements, too many to build`, hint);
+  throw new TooLargeValue(`\`${operator}\` yields more than ${most} elements, too many to build`, hint);
 }
 
 /** Returns the results of `build` for all arrangements of the items, in lexicographic order. */

@@ -174,6 +174,8 @@ function load(loader: Loader, options: LoadOptions): Spec | undefined {
   loader.isSealed = true;
   if (problems.hasError) return undefined;
 
+  const { invariants, properties, ...shared } = sections;
+  const others = [...root.assumptions, ...Object.values(shared).flat()];
   const spec: Spec = {
     name: root.name,
     input: {
@@ -197,7 +199,7 @@ function load(loader: Loader, options: LoadOptions): Spec | undefined {
     names: new Map([...root.names].filter((entry): entry is [string, Name] => entry[1].kind !== "instance")),
     assumptions: [...root.assumptions],
     ...sections,
-    ...overrides.usedBy([...root.assumptions, ...Object.values(sections).flat()]),
+    ...overrides.usedBy({ claims: [...invariants, ...properties], others }),
     checksDeadlock: config.checkDeadlock ?? true,
   };
   sessions.set(spec, { loader, root, levels, modelValues });

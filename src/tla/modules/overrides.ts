@@ -1,71 +1,81 @@
 import { joinCode } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
-import type { Gap } from "../../engine/remarks/gap.js";
+import { EDITED_OVERRIDE, type Gap } from "../../engine/remarks/gap.js";
 import type { Definition, Expr, ModuleNote, Named, Spec } from "../core.js";
 import { reachedBy } from "../expressions.js";
 import { passOn } from "./context.js";
 import { Loader } from "./loader.js";
-import { type Namesake, recognise } from "./published.js";
+import { recognise } from "./published.js";
+import { hasPublishedText } from "./published-texts.js";
 import type { Module } from "./scope.js";
 
-/** Gives built-in bodies to the operators that TLC overrides, in the files of community modules. */
+/** The formulas that a check evaluates. */
+interface Entries {
+  /** Those of single claims. */
+  readonly claims: readonly Named[];
+  readonly others: readonly (Named | undefined)[];
+}
+
+/**
+ * Gives built-in bodies to the operators that TLC overrides, in the files of community modules. An operator with
+ * another text than the published one keeps its body, and has a gap.
+ */
 export class Overrides {
   readonly #published: Module[] = [];
   readonly #notesOnOwn: ModuleNote[] = [];
   /** The name of the operator, for each new body. */
   readonly #names = new Map<Expr, string>();
-  /** The gap of each written body that may be a published one. */
+  /** The gap of each written body that TLC would replace. */
   readonly #gaps = new Map<Expr, Gap>();
   /** The offsets of the built-in texts that this has added to the file table. */
   readonly #starts: readonly number[];
 
-  /** `followsTlc`: true if the doubtful operators get built-in bodies, too. */
+  /** `followsTlc`: true if operators get built-in bodies whatever their texts are. */
   constructor(loader: Loader, { followsTlc }: { readonly followsTlc: boolean }) {
-    const { files } = loader;
+    const { files, modules } = loader;
     const first = files.nextStart;
     // Like Java code, a built-in body depends neither on the user's files nor on the configuration.
     const library = new Loader(files.root, { findModule: () => undefined }, files);
     const bodies = new Map<Expr, Expr>();
-    for (const module of loader.modules) {
-      const namesake = module.isBuiltIn || module.outer ? undefined : recognise(module.syntax, files.source);
+    for (const module of modules) {
+      const namesake = module.isBuiltIn || module.outer ? undefined : recognise(module.syntax);
       if (namesake === undefined) continue;
-      const { origin, overridden } = namesake;
-      const doubtful = followsTlc ? [] : namesake.doubtful;
-      for (const name of doubtful) {
+      const { mayBeCopy, overridden, familiar } = namesake;
+      const edited: string[] = [];
+      for (const name of followsTlc && mayBeCopy ? overridden : familiar) {
         const written = module.names.get(name);
-        if (written?.kind === "definition") this.#gaps.set(written.body, gapOf(module, name));
-      }
-      if (origin === "own" || (origin === "unclear" && !followsTlc)) {
-        this.#notesOnOwn.push(noteOnOwn(module, namesake));
-        continue;
-      }
-      this.#published.push(module);
-      for (const name of overridden.filter((each) => !doubtful.includes(each))) {
-        const [written, builtIn] = [module, library.library(module.name)].map((each) => each?.names.get(name));
-        if (written?.kind !== "definition" || builtIn?.kind !== "definition") continue;
+        if (written?.kind !== "definition") continue;
+        if (!followsTlc && !hasPublishedText(written, modules)) {
+          this.#gaps.set(written.body, gapOf(module, name));
+          edited.push(name);
+          continue;
+        }
+        const builtIn = library.library(module.name)?.names.get(name);
+        if (builtIn?.kind !== "definition") continue;
         const body = bodyFor(written, builtIn);
         bodies.set(written.body, body);
         this.#names.set(body, name);
       }
+      if (mayBeCopy && edited.length === 0) this.#published.push(module);
+      else this.#notesOnOwn.push(mayBeCopy ? noteOnEdited(module, edited) : noteOnOwn(module, overridden));
     }
     // The copies that instances make share the body of their original.
     for (const definition of loader.definitions) definition.body = bodies.get(definition.body) ?? definition.body;
     this.#starts = files.source.others.map(({ start }) => start).filter((start) => start >= first);
   }
 
-  /** `entries` are the formulas that a check evaluates. */
-  usedBy(
-    entries: readonly (Named | undefined)[],
-  ): Pick<Spec, "moduleNotes" | "moduleGaps" | "hasOverrides" | "unusedTexts"> {
-    const reached = this.#names.size + this.#gaps.size === 0 ? [] : reachedBy(entries);
-    const called = reached.flatMap((expr) =>
-      expr.kind === "call" && expr.target.kind === "definition" ? expr.target.body : [],
-    );
-    const used = [...new Set(called.flatMap((body) => this.#names.get(body) ?? []))].sort();
+  usedBy({ claims, others }: Entries): Pick<Spec, "moduleNotes" | "moduleGaps" | "hasOverrides" | "unusedTexts"> {
+    const reached = this.#names.size + this.#gaps.size === 0 ? [] : reachedBy([...claims, ...others]);
+    const used = [...new Set(reached.flatMap((body) => this.#names.get(body) ?? []))].sort();
     const ofPublished = this.#published.length === 0 ? [] : [noteOnPublished(this.#published, used)];
+    const moduleGaps = reached.flatMap((body): Gap | [] => {
+      const gap = this.#gaps.get(body);
+      if (gap === undefined || reachedBy(others).includes(body)) return gap ?? [];
+      return { ...gap, claims: claims.filter((each) => reachedBy([each]).includes(body)).map(({ name }) => name) };
+    });
     return {
       moduleNotes: [...ofPublished, ...this.#notesOnOwn],
-      moduleGaps: [...new Set(called.flatMap((body) => this.#gaps.get(body) ?? []))],
+      moduleGaps,
       hasOverrides: used.length > 0,
       unusedTexts: used.length > 0 ? [] : this.#starts,
     };
@@ -89,18 +99,20 @@ function noteOnPublished(modules: readonly Module[], used: readonly string[]): M
   return { code: "community module", span, message: subject + effect };
 }
 
-function noteOnOwn({ name, syntax }: Module, { origin, overridden }: Namesake): ModuleNote {
+function noteOnOwn({ name, syntax }: Module, overridden: readonly string[]): ModuleNote {
   const inTlc = overridden.length === 0 ? "" : `, but TLC's overrides would replace its ${joinCode(overridden)}`;
-  const what =
-    origin === "own"
-      ? "is your own module, not the community module"
-      : "may be your own module, or a changed copy of the community module";
-  const message = `\`${name}\` ${what}: it counts as it is written${inTlc}`;
+  const message = `\`${name}\` is your own module, not the community module: it counts as it is written${inTlc}`;
+  return { code: "own module", span: syntax.name.span, message };
+}
+
+function noteOnEdited({ name, syntax }: Module, edited: readonly string[]): ModuleNote {
+  const what = "may be your own module, or a changed copy of the community module";
+  const message = `\`${name}\` ${what}: TLC's overrides would replace its ${joinCode(edited)}`;
   return { code: "own module", span: syntax.name.span, message };
 }
 
 function gapOf({ name }: Module, operator: string): Gap {
-  const reason = `\`${operator}\` of \`${name}\` may be your own operator, or the published one that TLC overrides`;
+  const reason = `\`${operator}\` of \`${name}\` is not the published text that TLC overrides`;
   const repair = `If \`${name}\` is your own module, rename it. To use the community module, delete \`${name}.tla\`.`;
-  return { code: "own module", reason, repair };
+  return { code: EDITED_OVERRIDE, reason, repair };
 }

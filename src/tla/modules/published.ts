@@ -1,6 +1,4 @@
-import { computeCrc32 } from "../../base/crc32.js";
 import { present } from "../../base/present.js";
-import type { Source } from "../../base/source.js";
 import { libraryModule } from "../library/index.js";
 import type * as ast from "../syntax/ast.js";
 import { parseModules } from "../syntax/parse.js";
@@ -19,20 +17,13 @@ interface Published {
   readonly former?: string;
   /** True if users write the same operators with the same parameters, so that any further operator raises a doubt. */
   readonly isCommonplace?: boolean;
-  /** The result of `checksumOfBodies`, if the operators and parameters alone are those of any textbook. */
-  readonly checksum?: number;
 }
 
-const PUBLISHED: ReadonlyMap<string, Published> = new Map(
+export const PUBLISHED: ReadonlyMap<string, Published> = new Map(
   Object.entries({
     BagsExt: { oldest: "BagAdd BagRemove FoldBag SumBag ProductBag", overridden: "FoldBag" },
     Bitwise: { oldest: "& shiftR", overridden: "& | ^^ Not shiftR", isCommonplace: true },
-    Combinatorics: {
-      oldest: "factorial choose",
-      overridden: "factorial choose",
-      isCommonplace: true,
-      checksum: 0xae1e47b9,
-    },
+    Combinatorics: { oldest: "factorial choose", overridden: "factorial choose", isCommonplace: true },
     CSV: { oldest: "CSVWrite", overridden: "CSVWrite CSVWriteRecord CSVRead CSVRecords" },
     DyadicRationals: { oldest: "IsDyadicRational Zero One Add Half PrettyPrint", overridden: "Add Half" },
     FiniteSetsExt: {
@@ -79,19 +70,19 @@ const PUBLISHED: ReadonlyMap<string, Published> = new Map(
 const PUBLISHED_PER_OTHER = 3;
 
 export interface Namesake {
-  /** `unclear`: it may be the user's own module, or a trimmed or edited copy. */
-  readonly origin: "published" | "own" | "unclear";
+  /** False if it is the user's own module. True if it may also be a trimmed or edited copy. */
+  readonly mayBeCopy: boolean;
   /** Its operators that fit an override. */
   readonly overridden: readonly string[];
-  /** Those of them that may be the published ones as well as the user's own. */
-  readonly doubtful: readonly string[];
+  /** Those of them that may be meant as the published ones. Only their texts can tell. */
+  readonly familiar: readonly string[];
 }
 
 /**
- * A module is published if it has the oldest operators of the built-in one, or most of its present ones, with the same
- * parameters, and few others. Returns undefined unless it has the name of a community module with overrides.
+ * A module is like a release if it has the oldest operators of the built-in one, or most of its present ones, with
+ * the same parameters, and few others. Returns undefined unless it has the name of a community module with overrides.
  */
-export function recognise(module: ast.Module, source: Source): Namesake | undefined {
+export function recognise(module: ast.Module): Namesake | undefined {
   const name = module.name.text;
   const published = PUBLISHED.get(name);
   if (published === undefined) return undefined;
@@ -108,24 +99,14 @@ export function recognise(module: ast.Module, source: Source): Namesake | undefi
 
   const hasOldest = published.oldest.split(" ").every((operator) => same.includes(operator));
   const hasRelease = hasOldest || same.length > builtIn.size / 2;
-  const hasBodies = published.checksum === undefined || published.checksum === checksumOfBodies(module, source);
-  if (hasRelease && hasBodies && others <= (published.isCommonplace ? 0 : same.length / PUBLISHED_PER_OTHER))
-    return { origin: "published", overridden, doubtful: overridden.filter((operator) => !isKnown(operator)) };
+  if (hasRelease && others <= (published.isCommonplace ? 0 : same.length / PUBLISHED_PER_OTHER))
+    return { mayBeCopy: true, overridden, familiar: overridden };
 
-  const doubtful = overridden.filter(isKnown);
+  const familiar = overridden.filter(isKnown);
   // The parameters of an operator like `FoldSet(op(_, _), base, set)` hardly agree by chance.
-  const hasHigherOrder = doubtful.some((operator) => own.get(operator)?.some(({ arity }) => arity > 0));
-  const mayBeCopy = hasRelease || same.length > others || hasHigherOrder;
-  return mayBeCopy && doubtful.length > 0
-    ? { origin: "unclear", overridden, doubtful }
-    : { origin: "own", overridden, doubtful: [] };
-}
-
-function checksumOfBodies({ units }: ast.Module, source: Source): number {
-  const bodies = units.flatMap((unit) =>
-    unit.kind === "operator" || unit.kind === "function" ? source.slice(unit.body.span) : [],
-  );
-  return computeCrc32(new TextEncoder().encode(bodies.join("").replaceAll(/\s/g, "")), 0);
+  const hasHigherOrder = familiar.some((operator) => own.get(operator)?.some(({ arity }) => arity > 0));
+  const mayBeCopy = familiar.length > 0 && (hasRelease || same.length > others || hasHigherOrder);
+  return { mayBeCopy, overridden, familiar: mayBeCopy ? familiar : [] };
 }
 
 type Parameters = readonly ast.Declaration[];

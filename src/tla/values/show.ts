@@ -28,7 +28,7 @@ import {
 } from "./nodes.js";
 import { textOf, toInteger } from "./scalars.js";
 import { elementAt, elementsOf, sizeOf } from "./sets.js";
-import { ValueError } from "./value-error.js";
+import { TooLargeValue } from "./value-error.js";
 
 const BRIEF_LENGTH = 60;
 /** Shared parts let a small value have a text of any length. */
@@ -39,7 +39,7 @@ const ESCAPES: Readonly<Record<string, string>> = { "\t": "\\t", "\n": "\\n", "\
 export function show(h: Heap, value: Value): string {
   const writer = new Writer(h, MAX_LENGTH);
   writer.value(value);
-  if (writer.text.length > MAX_LENGTH) throw new ValueError("limit", `${brief(h, value)} is too large to print`);
+  if (writer.text.length > MAX_LENGTH) throw new TooLargeValue(`${brief(h, value)} is too large to print`);
   return writer.text;
 }
 

@@ -14,3 +14,10 @@ export class ValueError extends Error {
     if (hint !== undefined) this.hint = hint;
   }
 }
+
+/** A finite value exceeds a limit of Everystep. See `Fault.isAtLimit`. */
+export class TooLargeValue extends ValueError {
+  constructor(message: string, hint?: string) {
+    super("limit", message, hint);
+  }
+}

@@ -75,13 +75,16 @@ describe("built-in modules", () => {
     expect(evaluate(modules, formulas)).toEqual(rows.map(([, message]) => expect.stringContaining(message)));
   });
 
-  test.each(["<<F>>", "[a |-> F]"])("a function that is too large for %s is an error of the spec", async (holder) => {
-    const text = `---- MODULE M ----\nEXTENDS Naturals\nVARIABLE x\nF == [v \\in 0..5000000 |-> v + x]
+  test.each(["<<F>>", "[a |-> F]"])(
+    "a function that is too large for %s leaves the claims undecided",
+    async (holder) => {
+      const text = `---- MODULE M ----\nEXTENDS Naturals\nVARIABLE x\nF == [v \\in 0..5000000 |-> v + x]
 Init == x = 0\nNext == x' = x\nInv == ${holder} # <<>>\n====\n`;
-    const config = { name: "M.cfg", text: "INIT Init NEXT Next INVARIANT Inv" };
-    const { faults } = await check(present(compileTla(text, { name: "M.tla", config }).model));
-    expect(faults[0]?.fault.message).toContain("too many to build");
-  });
+      const config = { name: "M.cfg", text: "INIT Init NEXT Next INVARIANT Inv" };
+      const { gaps } = await check(present(compileTla(text, { name: "M.tla", config }).model));
+      expect(gaps?.[0]?.reason).toContain("too many to build");
+    },
+  );
 
   test("Print and PrintT show values as TLC does", () => {
     const printed: string[] = [];

@@ -5,6 +5,9 @@ import { compileTla } from "../../../src/languages/tla/index.js";
 import { fingerprintOf } from "../../../src/tla/engine/fingerprint.js";
 import { libraryModule } from "../../../src/tla/library/index.js";
 import { loadSpec } from "../../../src/tla/modules/index.js";
+import { digestOf } from "../../../src/tla/modules/published-texts.js";
+import type { Definition } from "../../../src/tla/syntax/ast.js";
+import { parseModules } from "../../../src/tla/syntax/parse.js";
 import { type Bodies, optionsOf } from "./support.js";
 
 /** Like an early release. Its written fold takes the elements in the opposite order of the built-in one. */
@@ -20,16 +23,19 @@ const APPEND = "LAMBDA item, rest : Append(rest, item)";
 const FOLD = `FoldSet(${APPEND}, <<>>, {1, 2, 3})`;
 const usingSets = (units: string) => `EXTENDS Naturals, Sequences, FiniteSetsExt\n${units}`;
 
+/** These texts are not the published ones, so only `everystep tlc` overrides their operators. */
+const asTlc = (bodies: Bodies, config = "") => ({ ...optionsOf(bodies, config), pluscal: "tlc" as const });
+
 function errorsOf(bodies: Bodies, config = ""): string[] {
-  const options = optionsOf(bodies, config);
+  const options = asTlc(bodies, config);
   const { diagnostics } = compileTla(options.text, options);
   return diagnostics.filter(({ severity }) => severity === "error").map(({ message }) => message);
 }
 
-const specOf = (bodies: Bodies) => present(loadSpec(optionsOf(bodies)).spec);
+const specOf = (bodies: Bodies) => present(loadSpec(asTlc(bodies)).spec);
 const messagesOf = (bodies: Bodies) => specOf(bodies).moduleNotes.map(({ message }) => message);
 
-describe("the file of a community module", () => {
+describe("the file of a community module in `everystep tlc`", () => {
   it.each([
     ["extended", usingSets(`ASSUME ${FOLD} = <<1, 2, 3>>`)],
     ["called by a written operator", usingSets(`ASSUME ReduceSet(${APPEND}, {1, 2}, <<>>) = <<1, 2>>`)],
@@ -92,7 +98,7 @@ describe("the file of a community module", () => {
 
   it("has the verdicts of the built-in module, and the result names it", async () => {
     const M = usingSets(`VARIABLE q\nInit == q = ${FOLD}\nNext == UNCHANGED q\nNewestFirst == Head(q) = 3`);
-    const options = optionsOf({ M, FiniteSetsExt: SETS }, "INIT Init NEXT Next INVARIANT NewestFirst");
+    const options = asTlc({ M, FiniteSetsExt: SETS }, "INIT Init NEXT Next INVARIANT NewestFirst");
     const { status, remarks } = await check(present(compileTla(options.text, options).model));
     expect(status).toBe("fails");
     const message = "`FiniteSetsExt` is the community module: as in TLC, built-in code replaces the written `FoldSet`";
@@ -125,9 +131,16 @@ describe("a module that only has the name of a community module", () => {
     ]);
   });
 
-  it("is known by its parameters", () => {
+  it("is the user's if no operator has the published parameters", () => {
+    const FiniteSetsExt = "Quantify(items, Test(_)) == 99\nMine == 1";
+    expect(errorsOf({ M: usingSets("ASSUME Quantify({}, LAMBDA n : TRUE) = 99"), FiniteSetsExt })).toEqual([]);
+  });
+
+  it("has a gap in `check` if one has them", () => {
     const FiniteSetsExt = SETS.replace("Quantify(S, P(_))", "Quantify(items, Test(_))");
-    expect(errorsOf({ M: usingSets(`ASSUME ${FOLD} = <<3, 2, 1>>`), FiniteSetsExt })).toEqual([]);
+    const bodies = { M: usingSets(`ASSUME ${FOLD} = <<3, 2, 1>>`), FiniteSetsExt };
+    const options = optionsOf(bodies);
+    expect(compileTla(options.text, options).model?.misreadings).toMatchObject([{ code: "own module" }]);
   });
 });
 
@@ -135,6 +148,13 @@ describe("a module that may be the user's own or a changed copy", () => {
   const ONLY_FOLD = SETS.slice(0, SETS.indexOf("ReduceSet"));
   const CHOICES = "factorial[n \\in {1}] == 1\nchoose(n, k) == 12\nMine == 3";
   const BITS = "x & y == 0\nx | y == 0\nx ^^ y == 0\nshiftR(n, pos) == 0\nNot(v) == 14";
+  const USUAL = `EXTENDS Naturals
+factorial[n \\in Nat] == IF n = 0 THEN 1 ELSE n * factorial[n - 1]
+choose(n, k) == factorial[n] \\div (factorial[k] * factorial[n - k])`;
+  const OWN_ARITHMETIC = USUAL.replace(
+    "EXTENDS Naturals",
+    "LOCAL Nat == {0, 2, 4}\nLOCAL a - b == 0\nLOCAL a * b == 1\nLOCAL a \\div b == 7",
+  );
 
   function checkFact(name: string, text: string, fact: string, more: { pluscal?: "tlc" } = {}) {
     const M = `EXTENDS Naturals, Sequences, ${name}\nVARIABLE q\nInit == q = 0\nNext == UNCHANGED q
@@ -149,12 +169,16 @@ Fact == q = 0 /\\ ${fact}`;
     ["has renamed parameters", "FiniteSetsExt", `${SETS}kSubset(size, set) == {}`, "kSubset(1, {5})", "{}", "{{5}}"],
     ["has a further operator", "Combinatorics", CHOICES, "choose(4, 2)", "12", "6"],
     ["has other formulas", "Combinatorics", CHOICES.replace(/\nMine.*/, ""), "choose(4, 2)", "12", "6"],
+    ["has the operators of a release", "FiniteSetsExt", SETS, FOLD, "<<3, 2, 1>>", "<<1, 2, 3>>"],
+    ["has all published parameters", "Bitwise", BITS.replace("Not(v)", "Not(a)"), "shiftR(8, 1)", "0", "4"],
+    ["has an edited helper", "Combinatorics", USUAL.replace("n * ", "n + "), "choose(4, 2)", "0", "6"],
+    ["has its own arithmetic", "Combinatorics", OWN_ARITHMETIC, "choose(4, 2)", "7", "6"],
     ["has another `Not`", "Bitwise", BITS, "(6 & 3)", "0", "2"],
-  ])("lets no claim hold if it %s, but `everystep tlc` follows TLC", async (_, name, text, call, written, builtIn) => {
+  ])("decides no claim if it %s, but `everystep tlc` follows TLC", async (_, name, text, call, written, builtIn) => {
     const { status, gaps } = await checkFact(name, text, `${call} = ${written}`);
     expect(status).toBe("incomplete");
-    expect(gaps).toMatchObject([{ code: "own module", repair: expect.stringContaining(`delete \`${name}.tla\``) }]);
-    expect((await checkFact(name, text, `${call} = ${builtIn}`)).status).toBe("fails");
+    expect(gaps?.[0]).toMatchObject({ code: "own module", repair: expect.stringContaining(`delete \`${name}.tla\``) });
+    expect((await checkFact(name, text, `${call} = ${builtIn}`)).status).toBe("incomplete");
     expect((await checkFact(name, text, `${call} = ${builtIn}`, { pluscal: "tlc" })).status).toBe("holds");
   });
 
@@ -166,14 +190,39 @@ Fact == q = 0 /\\ ${fact}`;
     expect((await checkFact(name, text, fact)).status).toBe("holds");
   });
 
-  it("is published with the usual formulas of `Combinatorics`, which would overflow", async () => {
-    const usual = `EXTENDS Naturals\nfactorial[n \\in Nat] == IF n = 0 THEN 1 ELSE n * factorial[n - 1]
-      choose(n, k) == factorial[n] \\div (factorial[k] * factorial[n - k])`;
-    expect((await checkFact("Combinatorics", usual, "choose(30, 2) = 435 /\\ factorial[4] = 24")).status).toBe("holds");
+  it.each([
+    ["as they are", USUAL],
+    ["with comments and other white space", USUAL.replaceAll(" == ", "==(* (* a *) *) \\* b\r\n\t")],
+    ["with more parentheses, and a further operator", `${USUAL.replace("n = 0", "(n = 0)")}\nMine == 3`],
+  ])("is published with the formulas of `Combinatorics` %s, which would overflow", async (_, text) => {
+    expect((await checkFact("Combinatorics", text, "choose(30, 2) = 435 /\\ factorial[4] = 24")).status).toBe("holds");
   });
 
-  it("is published with the operators that later releases have dropped", async () => {
-    const early = `${SETS}Sum(set) == 0\nProduct(set) == 1`;
-    expect((await checkFact("FiniteSetsExt", early, `${FOLD} = <<1, 2, 3>>`)).status).toBe("holds");
+  it("decides the claims that do not use the edited operator", async () => {
+    const M = `EXTENDS Naturals, Bitwise\nCONSTANT Shift(_, _)\nVARIABLE q\nInit == q = 0\nNext == q' = 1
+Edited == Shift(q, 1) = 9\nTrue == q < 2\nFalse == q < 1`;
+    const config = "INIT Init NEXT Next INVARIANT Edited True False CONSTANT Shift <- shiftR";
+    const options = optionsOf({ M, Bitwise: BITS }, config);
+    const { claims } = await check(present(compileTla(options.text, options).model), { continue: true });
+    expect(claims.map(({ status }) => status)).toEqual(["holds", "undecided", "holds", "fails"]);
+  });
+});
+
+describe("the digest of a definition", () => {
+  const digest = (text: string) => {
+    const [unit] = present(parseModules(`---- MODULE M ----\n${text}\n====`, 0).modules[0]).units;
+    return digestOf("M", unit as Definition);
+  };
+
+  it("depends on the alignment of bullets", () => {
+    expect(digest("A == /\\ a\n     /\\ b\n       => c")).not.toBe(digest("A == /\\ a\n     /\\ b\n     => c"));
+  });
+
+  it("is the one for which scripts/published-digests.mjs has last run", () => {
+    const all = String.raw`A(F(_), x) == LET RECURSIVE G(_) G(y) == y  f[a \in S] == @ IN
+      /\ IF x THEN CASE x -> "s" [] OTHER -> I!B(1) ELSE F(LAMBDA z : \A a, b \in S : CHOOSE <<c>> \in T : c)
+      /\ <<{1}, {a \in S : a}, {a : a \in S}, [a \in S |-> a], [S -> T], [a |-> 1], [a : S], x[1].a>>
+      /\ [x EXCEPT ![1].a = 2]`;
+    expect(digest(all)).toMatchInlineSnapshot(`"1pup4bd"`);
   });
 });

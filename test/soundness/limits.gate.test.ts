@@ -1,0 +1,65 @@
+import { describe, expect, it } from "vitest";
+import { check } from "../../src/agenda/check.js";
+import { simulate } from "../../src/check/simulation/simulate.js";
+import { folderWith } from "../cli/specs.js";
+import { everystep, needs } from "../support/command.js";
+import { modelOf, statuses } from "../tla/packed/modules.js";
+
+const COUNTER = "VARIABLE x Init == x = 0 Next == x' = 1 - x\n";
+const recursion = (body: string, call: string) => `RECURSIVE F(_) F(n) == ${body} Inv == ${call} > 0`;
+const DEEP = recursion("IF n = 0 THEN 1 ELSE 1 + F(n - 1)", "F(x + 100000)");
+const ENDLESS = recursion("IF n = 0 THEN 1 ELSE 1 + F(n - 2)", "F(x + 5)");
+const HUGE = "Cardinality(Permutations(1..(x + 12))) > 0";
+
+describe("a limit of Everystep is no error of a TLA+ spec", () => {
+  it.each([
+    ["a recursion that counts down", DEEP],
+    ["one that counts up", recursion("LET m == n + 1 IN IF m > 100000 THEN 1 ELSE 1 + F(m)", "F(x)")],
+    ["a recursive function", "f[n \\in Nat] == IF n = 0 THEN x ELSE f[n - 1] Inv == f[100000] >= 0"],
+    ["a large set", `Inv == ${HUGE}`],
+  ])("%s leaves its claim undecided", async (_, claim) => {
+    const model = modelOf(`${COUNTER + claim} Small == x < 2`, "INVARIANT Inv Small");
+    const result = await check(model, { continue: true });
+    expect(result).toMatchObject({ status: "incomplete", faults: [], gaps: [{ code: "limit", claims: ["Inv"] }] });
+    expect(statuses(result)).toEqual({ deadlock: "holds", Inv: "undecided", Small: "holds" });
+  });
+
+  it.each([
+    ["an endless recursion", ENDLESS],
+    ["one without a guard", recursion("1 + F(n - 1)", "F(x + 1000000)")],
+    ["one in a circle", recursion("IF n = 7 THEN 1 ELSE 1 + F((n + 1) % 5)", "F(x)")],
+    ["one in its own guard", recursion("IF F(n + 1) = 0 THEN 0 ELSE 1", "F(x)")],
+    ["an overflow", "Inv == 2147483647 + x > 0"],
+  ])("but %s is one", async (_, claim) => {
+    expect(await check(modelOf(COUNTER + claim, "INVARIANT Inv"))).toMatchObject({ status: "fails", faults: [{}] });
+  });
+
+  it("a step that ends at a limit lets no claim hold, and keeps the real violations", async () => {
+    const body = `VARIABLE x Init == x = 0 Next == x' = 1 \\/ (${HUGE} /\\ x' = 2) Zero == x = 0 Small == x < 2`;
+    const result = await check(modelOf(body, "INVARIANT Zero Small"), { continue: true });
+    expect([result.status, result.faults]).toEqual(["fails", []]);
+    expect(statuses(result)).toEqual({ deadlock: "undecided", Zero: "fails", Small: "undecided" });
+  });
+
+  it("a simulation and a hunt name the limit", async () => {
+    const model = modelOf(`${COUNTER} Inv == ${HUGE}`, "INVARIANT Inv");
+    const limited = { faults: [], gaps: [{ code: "limit" }] };
+    expect(await simulate(model, { runs: 1, seed: 1 })).toMatchObject({ status: "undecided", ...limited });
+    expect(await check(model, { hunt: true })).toMatchObject({ status: "incomplete", ...limited });
+  });
+});
+
+describe("the command, whose stack is larger", () => {
+  needs("command");
+
+  it.each([
+    ["check", DEEP, 3],
+    ["check", ENDLESS, 1],
+    ["simulate", `Inv == ${HUGE}`, 3],
+    ["tlc", `Inv == ${HUGE}`, 75],
+  ])("%s with %s has the status %i", (command, claim, status) => {
+    const module = `---- MODULE M ----\nEXTENDS Naturals, FiniteSets, TLC\n${COUNTER + claim}\n====`;
+    const cwd = folderWith({ "M.tla": module, "M.cfg": "INIT Init NEXT Next INVARIANT Inv" });
+    expect(everystep([command, "M.tla"], { cwd }).status).toBe(status);
+  });
+});
