@@ -75,7 +75,7 @@ describe("a keyword after `..`", () => {
   );
 
   it.each([
-    ["const step = 2  type T = 0..\nstep invariant I: true", "0..\nstep"],
+    ["const step = 2  type T = 0..step\ninvariant I: true", "0..step"],
     ["type T = 0..fair action A { }  def fair = 2", "0..fair"],
     ['import "a.steps"  type T = 0..step invariant I: true', "0..step"],
     ["const var = 2  type T = 0..var var x: T = 0", "0..var"],

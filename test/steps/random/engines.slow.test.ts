@@ -53,6 +53,9 @@ const OF_REDUCTION = /_reduced$/;
 /** Rules that only look ahead, and so are in no tree. */
 const LOOKAHEAD = /^(After|NextHead|StatementStart|leadingWord|wordAfterType|undeclaredWord|ConditionStart|modelWord)/;
 
+/** They use these to tell where a line ends. */
+const OF_LINES = /^(dotsApart|lineEnd$|blank$|lastMark$|takenLast$)/;
+
 /** Rules of the random specs in sequence-loops.slow.test.ts and crashes.slow.test.ts. */
 const DRAWN_ELSEWHERE = /^(AtomType_open|Bracket_map|PatternParameter|Statement_crash|onCrash|BranchHead)$/;
 
@@ -90,6 +93,7 @@ test("random specs use every rule of the grammar", () => {
     OF_PROOFS,
     OF_REDUCTION,
     LOOKAHEAD,
+    OF_LINES,
     DRAWN_ELSEWHERE,
     OF_PROCEDURES,
     OF_OBJECTS,
