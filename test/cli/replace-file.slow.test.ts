@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { describe, expect, it, type TestContext } from "vitest";
 import { replaceFile, writeFully } from "../../src/node/atomic-write.js";
 import { refuseUnwritable } from "../../src/node/files.js";
+import { replaceCheckpoint } from "../../src/node/saving/checkpoint-drafts.js";
 import { builtCommand, everystep, needs, run } from "../support/command.js";
 import { folderWith, light } from "./specs.js";
 
@@ -33,6 +34,13 @@ describe("a file that is replaced", () => {
     chownSync(join(cwd, "a.steps"), 1234, 5678);
     expect(everystep(["fmt", "a.steps"], { cwd }).status).toBe(0);
     expect(statSync(join(cwd, "a.steps"))).toMatchObject({ uid: 1234, gid: 5678 });
+  });
+
+  it("may have a name of 255 bytes", () => {
+    const name = `${"語".repeat(83)}.steps`;
+    const cwd = folderWith({ [name]: crooked });
+    expect(everystep(["fmt", name], { cwd }).status).toBe(0);
+    expect([readdirSync(cwd), readFileSync(join(cwd, name), "utf8")]).toEqual([[name], formatted]);
   });
 
   it("is found through links, also if it is not there yet", () => {
@@ -102,6 +110,41 @@ describe("a file that is replaced", () => {
     expect(() => replaceFile(join(cwd, "b.txt"), fail)).toThrow("full");
     expect(readFileSync(join(cwd, "a.txt"), "utf8")).toBe("old");
     expect(readdirSync(cwd)).toEqual(["a.txt"]);
+  });
+});
+
+describe("the file of another user, which this one may write to,", () => {
+  /** Acts on a file of 1234:2000 as the user 1235, and returns what it has become. */
+  function afterReplacing(context: TestContext, replace: (path: string) => void) {
+    needsRoot(context);
+    const cwd = folderWith({ "a.txt": "the old text" });
+    const path = join(cwd, "a.txt");
+    chmodSync(cwd, 0o777);
+    chownSync(path, 1234, 2000);
+    chmodSync(path, 0o666);
+    process.seteuid?.(1235);
+    try {
+      replace(path);
+    } finally {
+      process.seteuid?.(0);
+    }
+    const { uid, gid, mode } = statSync(path);
+    expect([uid, gid, mode & 0o777, readdirSync(cwd)]).toEqual([1234, 2000, 0o666, ["a.txt"]]);
+    return readFileSync(path, "utf8");
+  }
+
+  it.for([0, 3, 2_500_000])("keeps its owner and group with a text of %i bytes", (length, context) => {
+    const text = "0123456".repeat(length).slice(0, length);
+    expect(afterReplacing(context, (path) => replaceFile(path, write(text)))).toBe(text);
+  });
+
+  it("keeps them as a checkpoint", (context) => {
+    expect(afterReplacing(context, (path) => replaceCheckpoint(path, `${path}.spare`, write("new")))).toBe("new");
+  });
+
+  it("stays as it is if the new content has to be private", (context) => {
+    const replace = (path: string) => replaceFile(path, write("secret"), { isPrivate: true });
+    expect(afterReplacing(context, (path) => expect(() => replace(path)).toThrow("EPERM"))).toBe("the old text");
   });
 });
 

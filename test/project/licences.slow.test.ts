@@ -11,7 +11,7 @@ const read = (path: string): string => readFileSync(join(root, path), "utf8");
 
 const checker = ["get-east-asian-width", "immutable", "ohm-js"];
 const protocol = ["vscode-jsonrpc", "vscode-languageserver-protocol", "vscode-languageserver-types"];
-const plumbing = ["@exodus/bytes", "ansi-styles", "diff", "signal-exit", "vscode-uri", "write-file-atomic"];
+const plumbing = ["@exodus/bytes", "ansi-styles", "diff", "vscode-uri"];
 const command = [...checker, ...protocol, ...plumbing, "aws4fetch", "commander", "msgpackr", "vscode-languageserver"];
 const explorer = [
   ...checker,
