@@ -9,6 +9,7 @@ export interface ConsumerSetup {
   readonly prefix: string;
   /** Milliseconds. */
   readonly lease: number;
+  readonly onError: (error: Error) => void;
 }
 
 /** Runs the jobs of a queue, one at a time. Raising the concurrency of a `Worker` has no effect until a job ends. */
@@ -16,6 +17,7 @@ export class Consumer<T> {
   readonly #setup: ConsumerSetup;
   readonly #queue: string;
   readonly #process: (job: Job<T>, signal: AbortSignal) => Promise<unknown>;
+  /** Undefined after an error, until the next tick. */
   #worker: Worker<T> | undefined;
   #closed: Promise<void> | undefined;
   #running: { readonly abandon: AbortController; readonly ended: Promise<unknown> } | undefined;
@@ -32,9 +34,8 @@ export class Consumer<T> {
   /** Must be called regularly, while the queue answers. */
   tick(): void {
     const isIdle = this.#running === undefined && performance.now() - this.#idleSince > IDLE_LEASES * this.#setup.lease;
-    if (this.#worker === undefined || !isIdle) return;
-    this.#worker.close().catch(ignore);
-    this.#open();
+    if (isIdle) this.#discard();
+    if (this.#worker === undefined && this.#closed === undefined) this.#open();
   }
 
   /** @param isUrgent the job that runs goes back to the queue at once */
@@ -46,8 +47,14 @@ export class Consumer<T> {
     await orSilence(this.#closed);
   }
 
+  /** Without force, BullMQ would wait for a connection that the queue may refuse for ever, and keep asking for it. */
+  #discard(): void {
+    this.#worker?.close(true).catch(ignore);
+    this.#worker = undefined;
+  }
+
   #open(): void {
-    const { connection, prefix, lease } = this.#setup;
+    const { connection, prefix, lease, onError } = this.#setup;
     const { Worker, WaitingError } = connection.bullmq;
     const options = {
       connection: connection.redis,
@@ -66,8 +73,13 @@ export class Consumer<T> {
       await job.moveToWait(token).catch(ignore);
       throw new WaitingError();
     };
+    // Without a job, BullMQ repeats a failed fetch at once. That loop can keep all timers and signals from running.
+    const rest = (error: Error): void => {
+      onError(error);
+      if (worker === this.#worker && this.#running === undefined) this.#discard();
+    };
     const worker: Worker<T> = new Worker<T>(this.#queue, process, options)
-      .on("error", ignore)
+      .on("error", rest)
       .on("lockRenewalFailed", () => this.#running?.abandon.abort());
     this.#worker = worker;
     this.#idleSince = performance.now();

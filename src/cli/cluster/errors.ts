@@ -47,7 +47,7 @@ export function flagMissing(flag: string, given: string): CallError {
   return callError("E0783", `\`${given}\` needs \`${flag}\``);
 }
 
-const INSTALL = "`npm install bullmq@6.9.0 ioredis@6.2.0`";
+const INSTALL = "`npm install bullmq@6.9.14 ioredis@6.2.0`";
 
 export function packagesMissing(): CallError {
   const hint = `install them beside everystep: ${INSTALL}`;

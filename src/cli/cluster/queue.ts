@@ -3,6 +3,8 @@ import { setTimeout } from "node:timers/promises";
 import type * as BullMQ from "bullmq";
 import type { Redis } from "ioredis";
 import { attempt } from "../../node/attempt.js";
+import { sanitize } from "../../report/printable-text.js";
+import { writeError } from "../terminal.js";
 import { packagesMissing, packageTooOld, queueUnusable } from "./errors.js";
 
 /* The connection to Redis or Valkey. The packages are no dependencies of everystep, and only this file loads them. */
@@ -19,6 +21,8 @@ const OLDEST = { bullmq: "6.0", ioredis: "5.4.1" };
 const PROBE = "redis.call('xadd', KEYS[1], '*', 'a', 'b') return redis.call('del', KEYS[1], KEYS[2])";
 /** The errors of a primary that has become a replica. After such a failover, only new connections reach the primary. */
 const DEMOTED = /\b(READONLY|MASTERDOWN|UNBLOCKED)\b/;
+const FULL = /max number of clients/;
+const MORE_CONNECTIONS = "raise its `maxclients`: a search needs two for each partition and each process";
 
 export interface Connection {
   readonly bullmq: typeof BullMQ;
@@ -104,20 +108,49 @@ export async function connect(url: string): Promise<Connection> {
 export async function connectForJobs(url: string): Promise<Connection> {
   const connection = await connect(url);
   const reason = await whyNoJobs(connection);
-  if (reason === undefined) return connection;
-  connection.redis.disconnect();
-  throw queueUnusable(reason, "use a single server, version 5 or newer, that allows scripts and writes");
+  if (reason !== undefined) {
+    connection.redis.disconnect();
+    throw queueUnusable(reason, "use a single server, version 5 or newer, that allows scripts, writes and `INFO`");
+  }
+  void watchConnections(connection);
+  return connection;
 }
 
 /** Returns the reason why a queue refuses jobs; undefined if it takes them, or does not answer. */
 export async function whyNoJobs({ redis, name }: Connection): Promise<string | undefined> {
   try {
-    await orSilence(redis.eval(PROBE, 2, "everystep-probe-1", "everystep-probe-2"));
+    // BullMQ reads the version of the server with `INFO`.
+    await orSilence(
+      Promise.all([redis.eval(PROBE, 2, "everystep-probe-1", "everystep-probe-2"), redis.info("server")]),
+    );
     return undefined;
   } catch (error) {
-    if (!(error instanceof Error) || error.name !== "ReplyError") return undefined;
-    if (/^(CROSSSLOT|MOVED|ASK|CLUSTERDOWN)\b/.test(error.message)) return `the queue ${name} is in cluster mode`;
-    return `the queue ${name} refuses jobs (${error.message.replace(/(, with args| script:).*|\.$/s, "")})`;
+    return explainReply(name, error);
+  }
+}
+
+/** Returns undefined for an error that is no answer of the server, such as a lost connection. */
+export function explainReply(name: string, error: unknown): string | undefined {
+  if (!(error instanceof Error) || error.name !== "ReplyError") return undefined;
+  if (/^(CROSSSLOT|MOVED|ASK|CLUSTERDOWN)\b/.test(error.message)) return `the queue ${name} is in cluster mode`;
+  // `watchConnections` reports that.
+  if (FULL.test(error.message)) return undefined;
+  return `the queue ${name} refuses jobs (${error.message.replace(/(, with args| script:).*|\.$/s, "")})`;
+}
+
+/**
+ * Prints a line when the server begins to refuse connections, also those of other processes. A refused one often gets
+ * only a reset, so this reads the count of the server. It ends with the connection.
+ */
+async function watchConnections({ redis, name }: Connection): Promise<void> {
+  for (let before = Infinity; redis.status !== "end"; await setTimeout(ANSWER_MS, undefined, { ref: false })) {
+    const stats = await redis.info("stats").catch(() => "");
+    const count = Number(/^rejected_connections:(\d+)/m.exec(stats)?.[1] ?? before);
+    if (count > before) {
+      writeError(`${sanitize(`The queue ${name} refuses further connections; ${MORE_CONNECTIONS}.`)}\n`);
+      return;
+    }
+    before = count;
   }
 }
 
@@ -135,11 +168,19 @@ function refusal(name: string, error: unknown): Error {
   const password = "put the password into the URL, or into the variable `REDISCLI_AUTH`";
   if (/^WRONGPASS|invalid password/.test(message)) return queueUnusable(`the queue ${name} refuses the password`);
   if (/^NOAUTH/.test(message)) return queueUnusable(`the queue ${name} needs a password`, password);
+  if (FULL.test(message)) return queueUnusable(`the queue ${name} refuses further connections`, MORE_CONNECTIONS);
+  if (/DB index|SELECT is not allowed/i.test(message))
+    return queueUnusable(`the queue ${name} has no such database`, "remove the number at the end of the URL");
+  const schemes = "`rediss://` is for a server with TLS, and `redis://` for one without";
+  // A server that has no connection left may reset this one before its answer is read.
+  const isReset = code === "ECONNRESET" || code === "EPIPE";
   const hint = /CERT|SIGNATURE/.test(code ?? "")
     ? "name the certificate of its authority in the variable `NODE_EXTRA_CA_CERTS`"
-    : "start Valkey or Redis there; `rediss://` is for a server with TLS, and `redis://` for one without";
+    : `${isReset ? "if it has no connection left, raise its `maxclients`" : "start Valkey or Redis there"}; ${schemes}`;
   // The text of a server may repeat the command that it refuses, with the password.
   const reason = code ?? (/auth|hello/i.test(message) ? "it refuses the login" : message);
+  if (error instanceof Error && error.name === "ReplyError")
+    return queueUnusable(`the queue ${name} answers: ${reason}`);
   return queueUnusable(`the queue ${name} cannot be reached (${reason})`, hint);
 }
 

@@ -3,7 +3,7 @@ import { commitLevel } from "../../search/cluster/commit.js";
 import type { SearchFiles } from "../../search/cluster/files.js";
 import { Consumer } from "./consumer.js";
 import { ATTEMPTS, type Jobs, type LevelData, type Member, shareOf } from "./jobs.js";
-import type { Connection } from "./queue.js";
+import { type Connection, explainReply } from "./queue.js";
 import type { Run } from "./run-files.js";
 import type { JobAnswer } from "./thread.js";
 import type { Threads } from "./threads.js";
@@ -35,6 +35,7 @@ export class Shift {
   readonly #setup: ShiftSetup;
   readonly #slots = new Set<Slot>();
   readonly #stuck: NodeJS.Timeout;
+  readonly #refusals = new Set<string>();
   #commits: Consumer<LevelData> | undefined;
   #hasEnded = false;
 
@@ -77,8 +78,14 @@ export class Shift {
   }
 
   #consume<T>(queue: string, process: (job: Job<T>, signal: AbortSignal) => Promise<unknown>): Consumer<T> {
-    const { connection, jobs, member } = this.#setup;
-    return new Consumer({ connection, prefix: jobs.prefix, lease: member.lease }, queue, process);
+    const { connection, jobs, member, log } = this.#setup;
+    const onError = (error: Error): void => {
+      const reason = explainReply(connection.name, error);
+      if (reason === undefined || this.#refusals.has(reason)) return;
+      this.#refusals.add(reason);
+      log(`This worker waits, because ${reason}.`);
+    };
+    return new Consumer({ connection, prefix: jobs.prefix, lease: member.lease, onError }, queue, process);
   }
 
   #addSlot(): void {

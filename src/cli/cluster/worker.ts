@@ -26,13 +26,15 @@ const ENDED = "The search has ended.";
 const WAIT_MS = 200;
 /** Workers that wait for a search see it within `WAIT_MS`. They hear of each other before they take partitions. */
 const GATHER_MS = 500;
+/** After a signal, a worker has this long to hand over its jobs. Docker kills a process after 10 s. */
+const LEAVE_MS = 8000;
 
 /** Runs `everystep worker`. */
 export async function runWorker(flags: WorkerFlags): Promise<ExitStatus> {
   checkResources(undefined, flags);
   const connection = await connectForJobs(flags.cluster);
   const end = new AbortController();
-  for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => end.abort("This worker leaves the search."));
+  for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => void leave(signal, end));
   try {
     const store = await orStoreUnusable(async () => {
       const opened = openStore(flags.store);
@@ -49,6 +51,15 @@ export async function runWorker(flags: WorkerFlags): Promise<ExitStatus> {
     // Connections that are being restored would keep the process alive.
     void setTimeout(WAIT_MS, undefined, { ref: false }).then(() => process.exit());
   }
+}
+
+async function leave(signal: string, end: AbortController): Promise<void> {
+  end.abort("This worker leaves the search.");
+  await setTimeout(LEAVE_MS, undefined, { ref: false });
+  writeError("This worker ends without an answer of the store or the queue.\n");
+  // `process.exit` waits for a read that hangs. But the first process of a container ignores the signal.
+  process.kill(process.pid, signal);
+  process.exit(status.done);
 }
 
 class WorkerProcess {

@@ -4,7 +4,7 @@
  *   gate-L     jobs of level L wait before they write, and create `at-L`
  *   commit-L   has `SIGKILL` or `SIGSTOP`, and `before` or `after`: one worker gets that when it writes the manifest
  *   full       the store is full
- *   hang-PID   the store does not answer that process
+ *   hang-PID   the store does not answer that process. A read that hangs creates `hung-PID`
  */
 const { existsSync, readFileSync, renameSync, writeFileSync } = require("node:fs");
 const files = require("node:fs/promises");
@@ -25,6 +25,7 @@ files.open = async (path, flags) => {
 };
 
 files.readFile = async (...args) => {
+  if (has(`hang-${process.pid}`)) writeFileSync(pathOf(`hung-${process.pid}`), "");
   while (has(`hang-${process.pid}`)) await setTimeout(20);
   return readFile(...args);
 };

@@ -172,6 +172,7 @@ describe.skipIf(isMissing("queue"))("a cluster", () => {
       [gone.url.replace("//", "//:wrong-secret@"), /E0780.*cannot be reached \(ECONNREFUSED\)/s],
       [queue.url.replace(/:[^:]*@/, ":wrong-secret@"), /E0780.*refuses the password/s],
       [queue.url.replace(/:[^:]*@/, ""), /E0780.*needs a password/s],
+      [`${queue.url}/99`, /E0780.*has no such database\nhint: remove the number/s],
     ] as const;
     for (const [url, message] of cases) {
       const site = new Site(context, url);
@@ -194,7 +195,11 @@ describe.skipIf(isMissing("queue"))("a cluster", () => {
       site.start([process.execPath, "dist/cli/main.js", "check", "grid.steps", "-f", "json", ...flags], {
         NODE_PATH: "",
       });
-    await expectRefused(check("--cluster", queue.url, "--store", "store"), /E0784.*npm install bullmq@\S+ ioredis@/s);
+    const { bullmq, ioredis } = JSON.parse(readFileSync(`${root}package.json`, "utf8")).devDependencies;
+    const tested = `npm install bullmq@${bullmq} ioredis@${ioredis}`;
+    await expectRefused(check("--cluster", queue.url, "--store", "store"), new RegExp(`E0784.*${tested}`, "s"));
+    for (const page of ["cluster", "errors/E0784"])
+      expect(readFileSync(`${root}docs/${page}.md`, "utf8")).toContain(tested);
     for (const name of ["bullmq", "ioredis"]) {
       mkdirSync(site.path("node_modules", name), { recursive: true });
       writeFileSync(site.path("node_modules", name, "index.js"), "process.exit(99);");
@@ -214,6 +219,7 @@ describe.skipIf(isMissing("queue"))("a cluster", () => {
     [true, ["cluster", "addslotsrange", "0", "16383"], /E0780.*is in cluster mode/],
     [false, ["config", "set", "min-replicas-to-write", "1"], /E0780.*refuses jobs \(.*NOREPLICAS/],
     [false, ["acl", "setuser", "default", "-@scripting"], /E0780.*refuses jobs \(NOPERM/],
+    [false, ["acl", "setuser", "default", "-@dangerous"], /E0780.*refuses jobs \(NOPERM.*'info/],
   ] as const)(
     "refuses a queue that answers but takes no jobs: %s, %j",
     async ([isCluster, command, message], context) => {
