@@ -65,9 +65,10 @@ export async function withCaveats(
 }
 
 export function contextOf(options: InternalOptions, clock: Clock): QuestionContext {
-  const { signal } = options;
+  const { signal, maxStates, maxSteps, maxDepth } = options;
   return {
     signal,
+    limits: { maxStates, maxSteps, maxDepth },
     secondsLeft: () => clock.secondsLeft(),
     isCutByCaller: (cut) => isCutByCaller(cut, options),
     engineOf: (model) => engineFactoryOf(model)(model, []),

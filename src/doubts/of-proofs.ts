@@ -5,5 +5,6 @@ import type { SecondProof } from "./second-proof.js";
 export const SECOND_PROOFS: readonly SecondProof[] = [crashAtDone];
 
 /* A proof of a timed spec searches half ticks, as a check does. */
-export { isDiscrete, MIN_STATES } from "./half-ticks/doubt.js";
-export { ADVICE_ON_TICKS, findViolation, type Violation } from "./half-ticks/violation.js";
+export { Cover } from "./half-ticks/cover.js";
+export { listDiscrete, MIN_STATES } from "./half-ticks/doubt.js";
+export { ADVICE_ON_TICKS, IF_DISCRETE, type Violation } from "./half-ticks/violation.js";

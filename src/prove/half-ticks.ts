@@ -1,9 +1,14 @@
-import { checkInRealTime } from "../check/time/real-time.js";
-import { findViolation, isDiscrete, MIN_STATES, type Violation } from "../doubts/of-proofs.js";
-import { type Remark, withRemarks } from "../engine/remark.js";
+import { present } from "../base/present.js";
+import { evidenceInRealTime } from "../check/time/real-time.js";
+import { Cover, listDiscrete, MIN_STATES, type Violation } from "../doubts/of-proofs.js";
+import { NO_PLACE } from "../engine/note.js";
+import { type Remark, remarkOn, withRemarks } from "../engine/remark.js";
+import { type Gap, gapsOf } from "../engine/remarks/gap.js";
+import { remarksOnTime } from "../engine/remarks/time-scope.js";
 import type { CheckResult } from "../engine/result.js";
-import type { Model } from "../steps/model.js";
-import { withHalfTicks } from "../steps/time/time.js";
+import { type Model, withDeadlockAllowed } from "../steps/model.js";
+import { withOpenTies } from "../steps/time/open-ties.js";
+import { withTime } from "../steps/time/time.js";
 import { magnitudeOf } from "../typed/values/domain.js";
 import { isProvable } from "./check/obligations.js";
 import { Runner } from "./concrete/runner.js";
@@ -17,8 +22,8 @@ import { type ProofResult, provedIn } from "./result.js";
 import { PRICES, SECOND } from "./work.js";
 
 /*
- * A proof covers whole ticks. As in a check, a claim that half ticks break is false in real time, and stays undecided.
- * The search has the constants of the model, so it is a test and no proof.
+ * A proof covers whole ticks, and continuous time too if the spec is closed. Any other claim needs the searches of a
+ * check, within a cap. They have the constants of the model, so they confirm no proof for other values.
  */
 
 /** A proof leaves out these errors, which whole ticks can have too. */
@@ -30,34 +35,65 @@ const COSTLY = { seconds: 5, states: 1000 };
 /** If a collection can grow with each step, the memory of a search grows with the square of its depth. */
 const DEPTH_OF_GROWTH = 1000;
 
-export interface HalfTicks {
-  /** Its traces have a real `now`. */
-  readonly found: CheckResult;
-  readonly span: Remark["span"];
+/** The claims by what is known about the time between their ticks. `deadlock` stands for the errors of steps. */
+export interface BetweenTicks {
+  readonly covered: Parameters<typeof remarksOnTime>[0];
+  /** Their traces have a real `now`. */
+  readonly violations: readonly Violation[];
+  /** Why the other claims are not covered, as a clause. */
+  readonly reason: string;
 }
 
 type Verdicts = Parameters<typeof provedIn>[0] & Pick<ProofResult, "errors">;
 
-/** Returns no search if the spec has no time, or if half ticks do not apply to it. */
-export async function searchHalfTicks(problem: Problem, deadline: Deadline): Promise<HalfTicks[]> {
-  const model = problem.model.proof?.deadlines && problem.modelForCheck;
-  if (!model?.time || model.time.countsTicks || isDiscrete(model)) return [];
-  const halved = withHalfTicks(model.time.original);
-  if (halved === undefined) return [];
-  const claims = halved.claims.filter((_, at) => isProvable(at, halved)).map(({ name }) => name);
-  const free = withSafetyOnly(halved);
-  const { constraints } = halved;
+/** `model` has the symbolic constants of the proof. Returns undefined if the spec has no time. */
+export async function coverTime(problem: Problem, model: Model, deadline: Deadline): Promise<BetweenTicks | undefined> {
+  if (!model.proof?.deadlines) return undefined;
+  const all = [...model.claims.filter((_, at) => isProvable(at, model)).map(({ name }) => name), DEADLOCK];
+  if (listDiscrete(model).length > 0) return { covered: { discrete: all }, violations: [], reason: "" };
+  const { closed } = withOpenTies(model.proof.written as Model) ?? {};
+  const continuous = closed ? [...closed, DEADLOCK] : [];
+  const left = all.filter((name) => !continuous.includes(name));
+  const searched = left.length > 0 ? problem.modelForCheck : undefined;
+  if (searched?.time === undefined)
+    return { covered: { continuous }, violations: [], reason: "the spec is neither closed nor fit for a search" };
+
+  const search = (of: Model): Promise<Cover> => {
+    const cover = new Cover(withDeadlockAllowed(of), left, {
+      isConstrained: of.constraints.length > 0,
+      needsErrors: true,
+    });
+    return cover.search((variant, claims) => searchCapped(variant, claims, deadline));
+  };
   // A proof ignores the constraints, but a search within them gets deeper.
-  const within = constraints.length > 0 ? [await search({ ...free, constraints }, claims, deadline)] : [];
-  return [...within, await search(free, claims, deadline)];
+  const within = searched.constraints.length > 0 ? (await search(searched)).violations : [];
+  const free = await search(present(withTime({ ...searched.time.original, constraints: [] }).model));
+  const violations = [...within, ...free.violations].map((each) => ({
+    ...each,
+    remark: evidenceInRealTime(each.remark, searched),
+  }));
+  const [symbolic] = model.proof.every;
+  if (symbolic !== undefined)
+    return { covered: { continuous }, violations, reason: `no search with half ticks covers every ${symbolic}` };
+  const covered = { continuous: [...continuous, ...free.continuous], halved: free.halved };
+  return { covered, violations, reason: free.uncovered?.reason ?? "" };
 }
 
-async function search(searched: Model, claims: readonly string[], deadline: Deadline): Promise<HalfTicks> {
+async function searchCapped(variant: Model, claims: readonly string[], deadline: Deadline): Promise<CheckResult> {
+  const searched = { ...withSafetyOnly(variant), constraints: variant.constraints };
   const mayGrow = searched.variables.some(({ type }) => type.kind !== "int" && magnitudeOf(type) === undefined);
   const limits = { maxStates: affordableStates(searched), ...(mayGrow && { maxDepth: DEPTH_OF_GROWTH }) };
-  const result = await checkUntil(deadline, searched, { claims: [...claims, DEADLOCK], continue: true, ...limits });
+  const result = await checkUntil(deadline, searched, { claims, continue: true, ...limits });
   const faults = result.faults.filter(({ fault }) => !LIMITS_OF_ENGINES.includes(fault.kind));
-  return { found: checkInRealTime({ ...result, faults }, searched), span: searched.tree.spec.name.span };
+  // The states behind such an error are missing.
+  const cut = faults.length < result.faults.length && { exact: false, claims: result.claims.map(withoutPass) };
+  return { ...result, faults, ...cut };
+}
+
+function withoutPass(claim: CheckResult["claims"][number]): CheckResult["claims"][number] {
+  return claim.status === "fails"
+    ? claim
+    : { ...claim, status: "undecided", reason: "a number or a value is too large" };
 }
 
 function affordableStates(model: Model): number {
@@ -66,22 +102,28 @@ function affordableStates(model: Model): number {
   return Math.min(MIN_STATES, Math.max(COSTLY.states, Math.floor((SECOND * COSTLY.seconds) / price)));
 }
 
-/** Returns what half ticks break of the proved verdicts. `deadlock` stands for the errors of steps. */
-export function findBetweenTicks(searches: readonly HalfTicks[], proof: Verdicts): Violation | undefined {
+/** Returns why some proved verdicts do not count, and the remarks on all. */
+export function judgeBetweenTicks(time: BetweenTicks, proof: Verdicts): { gaps: Gap[]; remarks: Remark[] } {
   const proved = [...provedIn(proof), ...(proof.errors.status === "proved" ? [DEADLOCK] : [])];
-  return searches.map(({ found, span }) => findViolation(found, proved, span)).find(Boolean);
+  const isProved = (name: string): boolean => proved.includes(name);
+  const violations = time.violations.filter(({ remark }) => remark.claims.some(isProved));
+  const known = [...Object.values(time.covered).flat(), ...violations.flatMap(({ remark }) => remark.claims)];
+  const claims = proved.filter((name) => !known.includes(name));
+  const reason = `the proof covers only whole ticks, and ${time.reason}`;
+  const open =
+    claims.length === 0 ? [] : [remarkOn("half ticks undecided", { claims, span: NO_PLACE, message: reason })];
+  const gaps = [...violations.map(({ gap }) => gap), ...open.map(({ code }) => ({ code, reason, repair: "", claims }))]
+    // Each proof rests on the absence of errors.
+    .map((gap) => (gap.claims?.includes(DEADLOCK) ? { ...gap, claims: undefined } : gap));
+  const stands = (name: string): boolean => isProved(name) && gapsOf(name, gaps).length === 0;
+  const covered = Object.entries(time.covered).map(([scope, names]) => [scope, names.filter(stands)]);
+  const [evidence = open] = violations.map(({ remark }) => [remark]);
+  return { gaps, remarks: [...evidence, ...remarksOnTime(Object.fromEntries(covered))] };
 }
 
-export function withoutBrokenProofs(result: ProofResult, searches: readonly HalfTicks[]): ProofResult {
-  return searches.reduce(withoutProofsBrokenBy, result);
-}
-
-function withoutProofsBrokenBy(result: ProofResult, halves: HalfTicks): ProofResult {
-  const violation = findBetweenTicks([halves], result);
-  if (violation === undefined) return result;
-  const { remark, gap } = violation;
-  // Each proof rests on the absence of errors.
-  const gaps = [remark.claims.includes(DEADLOCK) ? { ...gap, claims: undefined } : gap];
+export function withTimeCovered(result: ProofResult, time: BetweenTicks | undefined): ProofResult {
+  if (time === undefined) return result;
+  const { gaps, remarks } = judgeBetweenTicks(time, result);
   const withheld = withoutProofsOf(result, gaps, ({ reason }) => reason);
-  return withRemarks(withheld, [remark]);
+  return withRemarks(withheld, remarks);
 }

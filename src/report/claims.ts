@@ -1,6 +1,7 @@
 import { isGranted } from "../check/outcome/grant-holds.js";
 import { WORDINGS } from "../doubts/words.js";
 import type { Remark } from "../engine/remark.js";
+import { formatTimeScope, IN_WHOLE_TICKS } from "../engine/remarks/time-scope.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
 import { advice } from "./advice.js";
 import { fillLines, REPORT_WIDTH } from "./fill-lines.js";
@@ -40,11 +41,18 @@ export function formatClaimLines(result: CheckResult, selection: ClaimSelection,
     const outcome = formatOutcome(claim, result.model, selection);
     const but = formatBusyWait(claim.kind === "deadlock", result.remarks);
     const mark = but === "" ? formatMark(claim, style) : style.caution("!");
-    return `  ${mark} ${padToWidth(formatClaimName(claim), column)}   ${outcome}${but}`;
+    return `  ${mark} ${padToWidth(formatClaimName(claim), column)}   ${outcome}${formatInstants(claim, result)}${but}`;
   });
   lines.push(...groups.flatMap((group) => (group.length === 1 ? [] : formatUndecidedLines(group, style))));
   const others = claims.length - selected.length;
   return others === 0 ? lines : [...lines, style.faint(`  – ${pluralize(others, "claim")} not selected`)];
+}
+
+/** Returns the words that follow *holds* in a timed spec. A deadlock is a statement about whole ticks. */
+function formatInstants({ kind, name, status, within }: ClaimResult, result: CheckResult): string {
+  const scope = status.startsWith("holds") && kind !== "reachable" && formatTimeScope(result, name);
+  if (!scope || within.some((bound) => scope === `within ${bound}`)) return "";
+  return `${within.length > 0 ? "," : ""} ${kind === "deadlock" ? IN_WHOLE_TICKS : scope}`;
 }
 
 /** True if the list of claims would only repeat one counterexample, and that the search stopped there. */

@@ -74,7 +74,7 @@ export class RealNumbers {
     const sought: string[] = [];
     listQuestions(model, (doubt) => {
       const [first] = doubt.questions?.(this.renumbered, model, contextOf(options, clock)) ?? [];
-      if (first !== undefined) sought.push(doubt.sought ?? first.name);
+      if (first !== undefined && !first.isAnswered) sought.push(doubt.sought ?? first.name);
       return [];
     });
     return sought;

@@ -74,7 +74,8 @@ function variantChecker(result: CheckResult, options: InternalOptions, check: Ch
         seconds: rest.secondsLeft(),
       },
     );
-    return found.cut && found.counts.steps > maxStepsAfter(size) ? cutAtSteps(found, maxStepsAfter(size)) : found;
+    const maxSteps = Math.max(maxStepsAfter(size), own.maxSteps ?? 0);
+    return found.cut && found.counts.steps > maxSteps ? cutAtSteps(found, maxSteps) : found;
   };
 }
 

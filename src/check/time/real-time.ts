@@ -48,6 +48,10 @@ export function checkInRealTime(result: CheckResult, model: Outline): CheckResul
   };
 }
 
+export function evidenceInRealTime(remark: Remark, model: Outline): Remark {
+  return new RealTime(model).remark(remark);
+}
+
 export function simulationInRealTime(result: SimulationResult, model: Outline): SimulationResult {
   const replay = new RealTime(model);
   const { shortened, sample, earlierSamples } = result;

@@ -1,6 +1,7 @@
 import { emptiedClaimOf } from "../../engine/finding.js";
 import type { Outline } from "../../engine/outline.js";
-import { hasRemark, type Remark, withoutRemarks } from "../../engine/remark.js";
+import { type Remark, withoutRemarks } from "../../engine/remark.js";
+import { formatTimeScope } from "../../engine/remarks/time-scope.js";
 import { SpecError } from "../../node/check-file.js";
 import type { FileCompilation } from "../../node/compile-file.js";
 import type { SerialProofOptions } from "../../node/prove-in-thread.js";
@@ -61,7 +62,8 @@ async function listUnmet(
     const [{ result }, { source }] = [proved, proved.compilation];
     const doubt = result.errors.mayBeEmpty ? " (not shown to have initial states)" : "";
     ranges.push(...listRanges(result).map((range) => `${claims.join(", ")} for ${range}${doubt}`));
-    if (hasRemark(result, "whole ticks")) ranges.push("in whole ticks");
+    const time = formatTimeScope(result);
+    if (time) ranges.push(time);
     const searched = result.claims.filter(({ method }) => method === "search");
     const states = searched[0]?.states;
     if (states !== undefined) ranges.push(`${searched.map(({ name }) => name).join(", ")} ${describeSearch(states)}`);

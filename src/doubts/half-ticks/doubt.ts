@@ -1,79 +1,141 @@
-import { excerptOf } from "../../engine/outline.js";
-import { isInGroup, remarkOn, subjectOf, withoutRemarks, withRemarks } from "../../engine/remark.js";
-import type { Amendment, Doubt, Question } from "../../engine/remarks/doubt.js";
+import { COPIES } from "../../check/further/budgets.js";
+import { isUnrefutedInside } from "../../check/outcome/grant-holds.js";
+import type { Cut } from "../../engine/cut.js";
+import { isInGroup, subjectOf, withoutRemarks, withRemarks } from "../../engine/remark.js";
+import type { Amendment, Doubt, Question, QuestionContext, VariantOptions } from "../../engine/remarks/doubt.js";
+import { type Gap, gapsOf } from "../../engine/remarks/gap.js";
+import { remarksOnTime } from "../../engine/remarks/time-scope.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
 import { TICKS } from "../../steps/names/time.js";
 import { TICK } from "../../steps/time/tick.js";
-import { assumeWholeTicks, withHalfTicks } from "../../steps/time/time.js";
-import { hasPassed, listAskedClaims } from "../shared/claims.js";
-import { findViolation, type Violation } from "./violation.js";
+import { assumeWholeTicks } from "../../steps/time/time.js";
+import { listAskedClaims } from "../shared/claims.js";
+import { Cover, type SearchSize, type Uncovered } from "./cover.js";
+import { IF_DISCRETE } from "./violation.js";
 
 /*
- * Whole ticks do not cover real time: `now > t + 1` can be true before `now >= t + 2`. So the claims are checked again
- * with each duration doubled. A violation there is one in real time, and leaves its claim undecided.
+ * Whole ticks do not cover real time: `now > t + 1` can be true before `now >= t + 2`. So a verdict stands only if
+ * cover.ts extends it to the time between ticks, or if the model says that the system has no such time.
  */
 
-/** The search gets as many states as the first one, and at least these. */
+/** A search that need not end gets as many states as the first one, and at least these. */
 export const MIN_STATES = 100_000;
+
+/** Open ties get this many times the states of the first search. They can make a finite spec endless. */
+const GROWTH_BY_TIES = 16;
 
 export const halfTicks: Doubt<Model> = {
   assumptions: assumeWholeTicks,
   // If nothing ages, time passes without a step.
   review: (result, { model }) =>
     withoutRemarks(result, (each) => isInGroup("finding", each) && subjectOf(each) === TICK && !!model.time),
-  questions: (first, model) => (first.exact ? askForHalfTicks(first, model) : []),
+  questions: (first, model, context) => (first.exact && model.time ? askAboutTime(first, model, context) : []),
   sought: "violations between ticks",
 };
 
-/** True if the model says `within ticks`, and has no constraint of that name. */
-export function isDiscrete({ chosen, constraints }: Model): boolean {
-  const saysSo = chosen?.expectations.some((each) => each.kind === "holds" && each.within.includes(TICKS)) ?? false;
-  return saysSo && !constraints.some(({ name }) => name === TICKS);
-}
-
-function askForHalfTicks(first: CheckResult, model: Model): readonly Question[] {
-  const { time, tree } = model;
-  // More behaviours cannot break a `reachable`, but they can reach one that fails.
-  const passed = listAskedClaims(first);
-  const claims = first.claims
-    .filter(({ kind, name, status }) => (kind === "reachable" ? status === "fails" : passed.includes(name)))
-    .map(({ name }) => name);
-  if (time === undefined || claims.length === 0 || isDiscrete(model)) return [];
-  const span = time.countsTicks ?? tree.spec.name.span;
-  const leaveOpen = (reason: string, open = claims): Amendment => {
-    const message = `half ticks are not covered, because ${reason}`;
-    return (result) => withRemarks(result, [remarkOn("half ticks undecided", { claims: open, span, message })]);
-  };
-  const answer: Question["answer"] = async (check) => {
-    if (time.countsTicks) return leaveOpen(`\`${excerptOf(span, model)}\` counts whole ones`);
-    const halved = withHalfTicks(time.original);
-    if (halved === undefined) return leaveOpen("the durations are too long");
-    const maxStates = Math.max(first.counts.states, MIN_STATES);
-    const found = await check(halved, claims, { maxStates });
-    const violation = findViolation(found, claims, span);
-    if (violation) return (result) => withViolation(result, violation);
-    const asked = found.claims.filter(({ name }) => claims.includes(name));
-    const open = asked.filter((claim) => claim.status !== "fails" && !hasPassed(claim, found)).map(({ name }) => name);
-    const count = found.counts.states.toLocaleString("en-US");
-    return open.length === 0 ? (result) => result : leaveOpen(`their search was cut off at ${count} states`, open);
-  };
-  return [
-    {
-      name: "half ticks",
-      doubt: { search: "the search with half ticks", claims },
-      answer,
-      leaveOpen: (reason) => leaveOpen(reason),
-    },
-  ];
-}
-
-function withViolation(result: CheckResult, { remark, gap }: Violation): CheckResult {
-  const claims = result.claims.map(
-    (claim): ClaimResult =>
-      remark.claims.includes(claim.name) ? { ...claim, status: "undecided", within: [], reason: gap.reason } : claim,
+/** Returns the claims of which the model says `within ticks`, unless it has a constraint of that name. */
+export function listDiscrete({ chosen, constraints }: Model): string[] {
+  if (constraints.some(({ name }) => name === TICKS)) return [];
+  return (chosen?.expectations ?? []).flatMap((each) =>
+    each.kind === "holds" && each.within.includes(TICKS) ? each.claim : [],
   );
-  const gaps = [...(result.gaps ?? []), gap];
+}
+
+function askAboutTime(first: CheckResult, model: Model, { limits }: QuestionContext): readonly Question[] {
+  const passed = listAskedClaims(first);
+  const isAsked = (claim: ClaimResult): boolean => {
+    // More behaviours cannot break a `reachable`, but they can reach one that fails.
+    if (claim.kind === "reachable") return claim.status === "fails";
+    return passed.includes(claim.name) || (model.chosen?.bounds !== undefined && isUnrefutedInside(claim));
+  };
+  const claims = first.claims.filter(isAsked).map(({ name }) => name);
+  const discrete = listDiscrete(model);
+  if (claims.length === 0) return [];
+  if (discrete.length > 0) return [known((result) => withinTicks(result, claims, discrete))];
+  const cover = new Cover(model, claims, { isConstrained: first.counts.outside > 0 });
+  if (cover.left.length === 0) return [known((result) => withCover(result, cover))];
+  const { dependent } = cover;
+  const answer: Question["answer"] = async (check) => {
+    await cover.search((variant, asked, size) => check(variant, asked, optionsOf(size, first, limits)));
+    return (result) => withCover(result, cover);
+  };
+  const leaveOpen: Question["leaveOpen"] = (cause, isStopped) => (result) => {
+    const cut = isStopped ? ({ kind: "interrupted" } as const) : undefined;
+    const gap = gapOf({ claims: dependent, reason: `half ticks are not covered, since ${cause}`, cut });
+    return withGaps(result, dependent.length === 0 ? [] : [gap]);
+  };
+  return [{ name: "half ticks", doubt: { search: "the search with half ticks", claims }, answer, leaveOpen }];
+}
+
+/** Returns a question that needs no search. */
+function known(amend: Amendment): Question {
+  return { name: "half ticks", isAnswered: true, answer: async () => amend, leaveOpen: () => amend };
+}
+
+function optionsOf(
+  size: SearchSize,
+  { counts, engine }: CheckResult,
+  limits: QuestionContext["limits"],
+): VariantOptions {
+  const { spare } = COPIES.states[engine.name];
+  const common = { purpose: size, maxDepth: limits.maxDepth };
+  if (size === "whole") return { ...common, ...limits, continue: false, maxSteps: limits.maxSteps ?? Infinity };
+  const states = {
+    brief: spare,
+    "like the first": Math.max(counts.states, MIN_STATES),
+    large: GROWTH_BY_TIES * counts.states + spare,
+  }[size];
+  const maxSteps = size === "large" && { maxSteps: GROWTH_BY_TIES * counts.steps + COPIES.stepsPerSpareState * spare };
+  // In a search without a limit on depth, a sequence that grows makes the work quadratic.
+  const maxDepth = Math.min(
+    GROWTH_BY_TIES * counts.depth + COPIES.spareDepth[engine.name],
+    limits.maxDepth ?? Infinity,
+  );
+  return { ...common, ...maxSteps, maxDepth, maxStates: Math.min(states, limits.maxStates ?? states) };
+}
+
+function withinTicks(result: CheckResult, claims: readonly string[], named: readonly string[]): CheckResult {
+  const restate = (claim: ClaimResult): ClaimResult =>
+    named.includes(claim.name) && claim.status.startsWith("holds") && claim.kind !== "reachable"
+      ? { ...claim, status: "holds within", within: [...claim.within, TICKS] }
+      : claim;
+  return withRemarks({ ...result, claims: result.claims.map(restate) }, remarksOnTime({ discrete: claims }));
+}
+
+function withCover(result: CheckResult, { continuous, halved, violations, uncovered }: Cover): CheckResult {
+  const gaps = [...violations.map(({ gap }) => gap), ...(uncovered ? [gapOf(uncovered)] : [])];
+  const unbroken = halved.filter((name) => gapsOf(name, gaps).length === 0);
+  const remarks = [...violations.map(({ remark }) => remark), ...remarksOnTime({ continuous, halved: unbroken })];
+  return withRemarks(withGaps(result, gaps), remarks);
+}
+
+function gapOf({ claims, reason, cut }: Uncovered): Gap {
+  return { code: "half ticks undecided", reason, repair: `${adviseOnSearch(cut)} ${IF_DISCRETE}`, claims };
+}
+
+function adviseOnSearch(cut: Cut | undefined): string {
+  switch (cut?.kind) {
+    case undefined:
+      return "To search between ticks, compare each age with a duration, as in `now >= t + 3`, and compute nothing from it.";
+    case "max-states":
+    case "max-depth":
+      return `To search on, raise --${cut.kind}, or leave it out.`;
+    case "memory":
+    case "disk":
+      return "To search on, use more --memory, or smaller constants.";
+    default:
+      return "To search on, give the check more time. With --checkpoint, it can be resumed.";
+  }
+}
+
+function withGaps(result: CheckResult, gaps: readonly Gap[]): CheckResult {
+  if (gaps.length === 0) return result;
+  const claims = result.claims.map((claim): ClaimResult => {
+    const [gap] = gapsOf(claim.name, gaps);
+    const { isUnrefutedInside, ...rest } = claim;
+    return gap ? { ...rest, status: "undecided", within: [], reason: gap.reason } : claim;
+  });
   const hasFailure = result.faults.length > 0 || claims.some(({ status }) => status === "fails");
-  return withRemarks({ ...result, status: hasFailure ? "fails" : "incomplete", claims, gaps }, [remark]);
+  return { ...result, status: hasFailure ? "fails" : "incomplete", claims, gaps: [...(result.gaps ?? []), ...gaps] };
 }

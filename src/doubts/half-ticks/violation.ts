@@ -3,7 +3,7 @@ import type { Gap } from "../../engine/remarks/gap.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { faultsOf } from "../shared/claims.js";
 
-const IF_DISCRETE =
+export const IF_DISCRETE =
   "Only if the real system does all its steps on the ticks of one clock, say so in the model: `holds I within ticks`.";
 export const ADVICE_ON_TICKS = `If time is continuous, this is a bug of the design. ${IF_DISCRETE}`;
 const ADVICE_ON_STATE = `If time is continuous, the real system can reach it. ${IF_DISCRETE}`;
@@ -14,11 +14,12 @@ export interface Violation {
   readonly gap: Gap;
 }
 
-/** Returns what a search with half ticks has found against the verdicts of these claims in whole ticks. */
+/** Returns what a search with `parts` ticks for each whole one has found against the verdicts of these claims. */
 export function findViolation(
   found: CheckResult,
   names: readonly string[],
   span: Remark["span"],
+  parts: number,
 ): Violation | undefined {
   const asked = found.claims.filter(({ name }) => names.includes(name));
   const broken = asked.filter((claim) => hasWitness(claim) || faultsOf(claim, found).length > 0);
@@ -26,9 +27,10 @@ export function findViolation(
   const claims = broken.map(({ name }) => name);
   const isReached = broken.every(({ kind }) => kind === "reachable");
   const [sought, repair] = isReached ? ["such state", ADVICE_ON_STATE] : ["violation", ADVICE_ON_TICKS];
-  const reason = `whole ticks show no ${sought}, but half ticks do`;
+  const reason = `whole ticks show no ${sought}, but ${parts === 2 ? "half" : "shorter"} ticks do`;
   const faults = broken.flatMap((claim) => faultsOf(claim, found));
-  const evidence = { claims: broken.filter(hasWitness), faults, premise: "with ticks of half the length" };
+  const premise = `with ticks of ${parts === 2 ? "half" : `1/${parts} of`} the length`;
+  const evidence = { claims: broken.filter(hasWitness), faults, premise };
   const remark = remarkOn("fails between ticks", { claims, span, message: reason, evidence });
   return { remark, gap: { code: remark.code, reason, repair, claims } };
 }

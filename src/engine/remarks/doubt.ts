@@ -104,6 +104,8 @@ export interface Question {
    * ends a search. `search` is a noun phrase.
    */
   readonly doubt?: { readonly search: string; readonly claims: readonly string[]; readonly details?: RemarkDetails };
+  /** True if `answer` needs no search. */
+  readonly isAnswered?: true;
   /** A search may end at its budget. The answer itself has to say what that leaves open. */
   answer(check: CheckVariant): Promise<Amendment>;
   /** Stands in for `answer` if no engine supports a variant, or a search never returns. `reason` is a clause. */
@@ -128,6 +130,8 @@ export interface VariantOptions {
 /** The check that asks a question. */
 export interface QuestionContext {
   readonly signal: Signal | undefined;
+  /** Those of the caller. */
+  readonly limits: Pick<VariantOptions, "maxStates" | "maxSteps" | "maxDepth">;
   secondsLeft(): number | undefined;
   /** False if only the budget of a variant has ended its search. */
   isCutByCaller(cut: Cut | undefined): boolean;

@@ -4,7 +4,7 @@ import { unlessThrown } from "../../base/unless-thrown.js";
 import { starvedBy } from "../../check/temporal/confirm-lasso.js";
 import { explainFailure } from "../../check/temporal/explain-violation.js";
 import type { Datum } from "../../engine/datum.js";
-import type { Engine } from "../../engine/engine.js";
+import type { Branch, Engine } from "../../engine/engine.js";
 import type { Formula } from "../../engine/ltl.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Failing, Rising, TraceStep } from "../../engine/result.js";
@@ -62,11 +62,43 @@ export function checkProperties(
   const claims = model.claims.flatMap(({ kind }, at) => (kind === "property" && among.includes(at) ? at : []));
   if (claims.length === 0) return [];
   const engines = cached(temporalEngines, model, () => new Map());
-  const path = new WalkedPath(
-    cached(engines, claims.join(), () => engineFactoryOf(model)(model, claims)),
-    walk,
-  );
-  return claims.map((claim) => ({ claim, ...path.check(claim, isStopped) }));
+  const engine = cached(engines, claims.join(), () => engineFactoryOf(model)(model, claims));
+  const path = new WalkedPath(engine, walk);
+  const repeated = isStopped ? [] : repeatLoops(engine, walk);
+  return claims.map((claim) => {
+    const own = path.check(claim, isStopped);
+    const again = repeated.flatMap(({ since, longer }) => {
+      const standing = longer.check(claim, false);
+      if (standing.kind === "unfair") return { ...standing, since };
+      return standing.kind === "broken" ? { kind: standing.kind, since, part: standing.part } : [];
+    });
+    const all = [own, ...again];
+    return { claim, ...(all.find(({ kind }) => kind === "broken") ?? (own.kind === "open" ? (again[0] ?? own) : own)) };
+  });
+}
+
+/** Returns the walk with two more rounds of each loop that closes but for the flags of ticks. It then closes. */
+function repeatLoops<S>(engine: Engine<S>, walk: Walk): { since: number; longer: WalkedPath<S> }[] {
+  const flags = engine.model.time?.flags ?? [];
+  if (flags.length === 0) return [];
+  const keyOf = (state: S): string => JSON.stringify(engine.values(state).filter((_, slot) => !flags.includes(slot)));
+  const states = statesAlong(engine, walk);
+  const [keys, last] = [states.map(keyOf), present(states.at(-1))];
+  return states.flatMap((start, since) => {
+    if (keys[since] !== keys.at(-1) || engine.system.equals(start, last)) return [];
+    const steps = [...walk.steps];
+    let state = last;
+    for (const [at, { step }] of [...walk.steps.entries(), ...walk.steps.entries()].filter(([at]) => at >= since)) {
+      const fits = (each: Branch<S>) =>
+        each.step.isTick === step.isTick && each.next !== undefined && keyOf(each.next) === keys[at + 1];
+      // Only an idle tick can be missing. Of its branches, the last lets time go on.
+      const next = engine.branches(state, true).findLast(fits)?.next;
+      if (next === undefined) continue;
+      steps.push({ step, state: { values: engine.values(next) } });
+      state = next;
+    }
+    return { since, longer: new WalkedPath(engine, { ...walk, steps }) };
+  });
 }
 
 /** Returns the states of a walk as a search finds them. Their values lack the level, and the action constraints. */

@@ -1,6 +1,7 @@
 import { isInGroup, needsAllStates, type Remark, withoutRemarks } from "../../engine/remark.js";
 import { caveatCodeOf } from "../../engine/remarks/caveat.js";
 import { joinRemarks, listNew } from "../../engine/remarks/join.js";
+import { isTimeScope } from "../../engine/remarks/time-scope.js";
 import type { CheckResult, NamedValue } from "../../engine/result.js";
 import { type RemarkedResult, remarksOf } from "../../report/remarks/remarks.js";
 import type { ProofResult, SmallSearch } from "../result.js";
@@ -21,6 +22,7 @@ export function partialSearchOf(result: CheckResult, constants: readonly NamedVa
 function allOf({ counts, remarks }: CheckResult, constants: readonly NamedValue[]): SmallSearch {
   const isOfProof = (each: Remark): boolean =>
     each.code === "whole ticks" ||
+    isTimeScope(each) ||
     isInGroup("assumption", each) ||
     (isInGroup("caveat", each) && caveatCodeOf(each) !== "hidden race");
   return withoutRemarks({ constants, states: counts.states, remarks }, isOfProof);

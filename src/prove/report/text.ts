@@ -1,5 +1,5 @@
 import type { Decided } from "../../check/decide/decision.js";
-import { ADVICE_ON_TICKS } from "../../doubts/of-proofs.js";
+import { ADVICE_ON_TICKS, IF_DISCRETE } from "../../doubts/of-proofs.js";
 import { describeMailboxes } from "../../engine/assumed.js";
 import {
   type HasRemarks,
@@ -235,9 +235,9 @@ function listLimits(result: ProofResult): string[] {
   const overflow = `Integers that depend on ${joinWords(sources, "or")} are unbounded: their overflow is not covered.`;
   const meaning = `${overflow}${ignored.length === 0 ? "" : ` The ${subject} ignored.`}`;
   const deadlock = result.claims.some(isAboutDeadlock) ? [] : ["Not proved: the absence of deadlock."];
-  const halves = hasRemark(result, "whole ticks") ? ["The proof does not cover half ticks."] : [];
-  if (result.status === "proved") return [meaning, ...halves, ...deadlock];
-  const hasScope = (result.scope !== undefined || halves.length > 0) && listNames(result, "proved").length > 0;
+  if (result.status === "proved") return [meaning, ...deadlock];
+  const hasScope =
+    (result.scope !== undefined || hasRemark(result, "whole ticks")) && listNames(result, "proved").length > 0;
   return hasScope ? [`The verdict "proved" counts${formatScope(result)}.`, meaning] : [meaning];
 }
 
@@ -274,10 +274,15 @@ function adviseOnHardStep(result: ProofResult, { source }: ProofDisplay): string
   return [`Lemmas with \`${exists}\` are hard to use. State what the step needs in one with only \`${forall}\`.`];
 }
 
+const ADVICE_ON_CLOSING =
+  "To search half ticks without a cap, use `everystep check`. A proof covers continuous time if the spec is closed: " +
+  "its steps test the time only in `when`, and by `>=` or `<=`.";
+
 function listAdvice(result: ProofResult): string[] {
   const { status, claims, openLemmas = [], errors, cut } = result;
   if (status !== "undecided") return [];
   if (hasRemark(result, "fails between ticks")) return [ADVICE_ON_TICKS];
+  if (hasRemark(result, "half ticks undecided")) return [ADVICE_ON_CLOSING, IF_DISCRETE];
   const longer = cut?.kind === "time" ? ["To search for longer, use --time."] : [];
   const open = claims.filter((each) => each.status === "undecided");
   if (errors.status === "proved" && open.every(({ kind }) => kind === "inductive invariant"))

@@ -16,7 +16,7 @@ import { Unencodable } from "../encode/system.js";
 import { checkForRemarks, needsCheck } from "../findings-stage.js";
 import { BRIEF } from "../finite/budget.js";
 import { joinSearches, restrictTo } from "../finite/small-search.js";
-import { findBetweenTicks, searchHalfTicks } from "../half-ticks.js";
+import { coverTime, judgeBetweenTicks } from "../half-ticks.js";
 import { DEFAULT_PROOF_SECONDS } from "../options.js";
 import { Problem, type ProofInput, ProofRefused, type Size } from "../problem.js";
 import { explainFlaw } from "../progress/explain.js";
@@ -219,10 +219,11 @@ class TableMaker {
     } catch (error) {
       if (!(error instanceof OutOfTime)) throw error;
     }
-    const halves = await searchHalfTicks(this.#written, deadline);
-    const violation = findBetweenTicks(halves, { claims, errors: { status: "proved" } });
-    if (violation) return { ...table, status: "undecided", reason: violation.gap.reason, remarks: [violation.remark] };
-    const remarks = assumeWholeTicks(model, provedIn({ claims }));
+    const time = await coverTime(this.#written, model, deadline);
+    const between = time && judgeBetweenTicks(time, { claims, errors: { status: "proved" } });
+    if (between?.gaps[0])
+      return { ...table, status: "undecided", reason: between.gaps[0].reason, remarks: between.remarks };
+    const remarks = [...assumeWholeTicks(model, provedIn({ claims })), ...(between?.remarks ?? [])];
     return { ...table, ...boundedChannelsOf(model), remarks, smallSearch: search && restrictTo(claims, search) };
   }
 

@@ -4,6 +4,7 @@ import type { Source } from "../../base/source.js";
 import { assumedBy, describeAssumed } from "../../engine/assumed.js";
 import { type HasRemarks, listRemarks, type Remark, type RemarkLevel } from "../../engine/remark.js";
 import { listLeadingCaveats } from "../../engine/remarks/caveat.js";
+import { isTimeScope } from "../../engine/remarks/time-scope.js";
 import { formatPlace } from "../findings.js";
 import { sanitize } from "../printable-text.js";
 import { plain } from "../style.js";
@@ -59,7 +60,10 @@ export function listAssumptionLines(result: RemarkedResult): string[] {
 export function formatRemarkSections(result: RemarkedResult, { source, style }: SourceDisplay) {
   const format = (remark: Remark): string => `  ${formatRemarkLine(remark, source, style)}`;
   return {
-    notes: ofLevels(result, "note").map(format),
+    // The lines of the claims say which instants they cover.
+    notes: ofLevels(result, "note")
+      .filter((each) => !isTimeScope(each))
+      .map(format),
     findings: ofLevels(result, "doubt").map(format),
   };
 }

@@ -2,8 +2,9 @@ import type { Source } from "../../base/source.js";
 import type { Decided } from "../../check/decide/decision.js";
 import { hasFinder, listFinders } from "../../check/outcome/trace.js";
 import { formatCombination } from "../../engine/language/combinations.js";
-import { hasRemark, listRemarks, type Remark, subjectOf } from "../../engine/remark.js";
+import { listRemarks, type Remark, subjectOf } from "../../engine/remark.js";
 import { listLeadingCaveats } from "../../engine/remarks/caveat.js";
+import { formatTimeScope } from "../../engine/remarks/time-scope.js";
 import type { CheckResult, ClaimResult, CombinationVerdict } from "../../engine/result.js";
 import {
   countOthersIfAllHold,
@@ -211,9 +212,11 @@ function formatHolding(result: CheckResult, style: Style): string {
   const merged = symmetry === undefined || symmetry.unreduced !== undefined ? views : ["symmetry", ...views];
   const note = merged.length === 0 ? "" : `, up to ${joinWords(merged)}`;
   const cutting = constraints.filter(({ outside }) => outside > 0).map(({ name }) => name);
-  const names = [...new Set([...claims.flatMap(({ within }) => within), ...cutting])];
+  const time = formatTimeScope(result);
+  const bounds = claims.flatMap(({ within }) => within).filter((name) => `within ${name}` !== time);
+  const names = [...new Set([...bounds, ...cutting])];
   const within = formatWithin(names, claims);
-  const ticks = hasRemark(result, "whole ticks") ? " in whole ticks" : "";
+  const ticks = time ? ` ${time}` : "";
   // Such a doubt may be that states were missed.
   if (listDoubtsOnVerdict(result).length > 0) {
     const scope = names.length === 0 ? note : ` within ${within}${note}`;
@@ -222,8 +225,7 @@ function formatHolding(result: CheckResult, style: Style): string {
   if (result.renumbering !== undefined && names.length === 0)
     return `${style.good(style.strong("Holds"))}${ticks && `${ticks},`} ${formatGrowth(result.renumbering)}.`;
   const visited = reduction?.channels ? "was visited or safely skipped." : `was visited${note}.`;
-  if (names.length === 0)
-    return `${style.good(style.strong("Holds"))}${ticks && ` for all time,${ticks}`}: every reachable state ${visited}`;
+  if (names.length === 0) return `${style.good(style.strong("Holds"))}${ticks}: every reachable state ${visited}`;
   const states = names.every((name) => assumed.includes(name)) ? "state" : "state inside";
   const scope = ticks ? `${within},${ticks}` : within;
   return `${style.good(style.strong("Holds within"))} ${scope}: every reachable ${states} ${visited}`;

@@ -18,6 +18,7 @@ import {
   signed,
   zip,
 } from "./shapes.js";
+import { type Tie, tieOf } from "./ties.js";
 
 /*
  * The operations on instants. Each is monotonic, so a value that has stopped ageing stays above the true one. A
@@ -25,6 +26,9 @@ import {
  */
 
 export const PRESENT: Instant = { kind: "instant", sources: { "": 0 }, blurs: {}, least: 0 };
+
+/** The value of `deadline of A`. It is true at any age, but it is no multiple of a tick away from `now`. */
+export const DEADLINE: Instant = { ...PRESENT, sources: { "": FAR, "deadline#": 0 } };
 
 /** Refuses all but numbers. */
 export function requirePlain(shape: Shape, at: Expr): Shape {
@@ -46,8 +50,14 @@ export class Arithmetic {
   readonly durations = new Map<Expr, "left" | "right" | undefined>();
   /** An expression whose value would change with the length of a tick. */
   countsTicks: Span | undefined;
+  /** For each comparison, and each other expression that rounding can change: see ties.ts. */
+  readonly ties = new Map<Expr, Tie | "none">();
 
-  constructor(readonly floors: Floors) {}
+  /** @param isForProof true if no instant stops ageing, so that any two can be compared */
+  constructor(
+    readonly floors: Floors,
+    readonly isForProof: boolean,
+  ) {}
 
   compute(expr: ExprNode<"arithmetic">, left: Shape, right: Shape): Shape {
     const { operator } = expr;
@@ -68,6 +78,7 @@ export class Arithmetic {
       this.#noteDuration(expr, undefined);
       const [lead, base] = isExact(right) ? [left, right] : [right, left];
       if (!isExact(base)) throw new Refusal("twoInstants", expr);
+      if (!isNow(base)) this.#noteTie(expr, "opaque");
       const moved = shifted(lead, { kind: "range", low: -FAR, high: -base.least });
       return { kind: "distance", lead: moved, sign: lead === left ? 1 : -1 };
     }
@@ -94,15 +105,19 @@ export class Arithmetic {
     zip(left, right, (one, other) => {
       if (one.kind === "instant" && other.kind === "instant") this.#order(expr, operator, one, other);
       else if (one.kind !== "range" || other.kind !== "range") throw mixed(one, other, expr);
+      else this.#noteTie(expr, "none");
       return one;
     });
   }
 
   #order(at: Expr, operator: string, left: Instant, right: Instant): undefined {
+    const side = isNow(left) ? (isNow(right) ? "none" : "left") : isNow(right) ? "right" : "neither";
+    this.#noteTie(at, at.kind === "compare" || at.kind === "equal" ? side : "opaque");
+    if (this.isForProof) return;
     const [stored, exact] = isExact(right) ? [left, right] : [right, left];
     if (!isExact(exact)) throw new Refusal("twoInstants", at);
     // `stored <= exact` is the same for all values up to `exact`. Other comparisons tell a tie from those below it.
-    const ignoresTie = (stored === left ? ["<=", ">"] : [">=", "<"]).includes(operator);
+    const ignoresTie = (stored === left ? ["<=", ">"] : [">=", "<"]).includes(operator) && !tieOf(at);
     this.floors.keepAbove(exact.least - (ignoresTie ? 0 : 1), stored, at);
   }
 
@@ -121,6 +136,7 @@ export class Arithmetic {
       const { low } = signed(limit, sign);
       this.floors.keepAbove(low, limited.lead, expr);
       this.countsTicks ??= expr.span;
+      this.#noteTie(expr, "opaque");
       return signed({ kind: "range", low, high: FAR }, sign);
     }
     if (one.kind !== "range" || other.kind !== "range") throw mixed(one, other, expr);
@@ -128,11 +144,23 @@ export class Arithmetic {
     return { kind: "range", low: pick(one.low, other.low), high: pick(one.high, other.high) };
   }
 
+  /** A definition, or the parts of a value, can have several uses. */
+  #noteTie(expr: Expr, tie: Tie | "none"): void {
+    const known = this.ties.get(expr) ?? tie;
+    const isOrder = expr.kind === "compare" || expr.kind === "equal";
+    this.ties.set(expr, known === tie ? tie : isOrder ? "neither" : "opaque");
+  }
+
   #noteDuration(expr: Expr, side: "left" | "right" | undefined): void {
     // A definition can add to an instant in one call, and to a number in another.
     if (this.durations.has(expr) && this.durations.get(expr) !== side) this.countsTicks ??= expr.span;
     this.durations.set(expr, side);
   }
+}
+
+/** True for `now` plus a duration. */
+function isNow({ sources }: Instant): boolean {
+  return Object.keys(sources).every((place) => place === "");
 }
 
 export function mixed(one: Leaf, other: Leaf, at: { readonly span: Span }): Refusal {

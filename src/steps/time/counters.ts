@@ -1,11 +1,25 @@
 import { present } from "../../base/present.js";
+import { resultOrFault } from "../../engine/transition-system.js";
+import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
+import { Frame } from "../../typed/interpreter/semantics/frame.js";
+import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { readsState } from "../../typed/ir/analysis/levels.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
-import type { Binder, Block, Deadline, Expr, Statement, Stepper, Type } from "../../typed/ir/ir.js";
+import {
+  type Binder,
+  type Block,
+  type Deadline,
+  type Expr,
+  mapComponents,
+  type Statement,
+  type Stepper,
+  type Type,
+} from "../../typed/ir/ir.js";
 import { memberBinders } from "../../typed/ir/steps.js";
 import { combineBounds } from "../../typed/ir/symbolic-bounds.js";
-import { BOOL, INT, patternOf } from "../../typed/ir/terms.js";
+import { BOOL, INT, patternOf, setOf } from "../../typed/ir/terms.js";
 import { namesOfBinders } from "../../typed/ir/visit.js";
+import { hasType } from "../../typed/values/domain.js";
 import type { Builder, Callable } from "../memory/terms.js";
 import { readsOf } from "../reduce/live-locals.js";
 import { Refusal } from "./errors.js";
@@ -66,6 +80,12 @@ export class Actor {
   }
 }
 
+/** With open ties, a guard may hold up time only if it is true in each run that rounds to the state. */
+export interface Urgency {
+  atTick(guard: Expr, t: Builder): Expr;
+  betweenTicks(guard: Expr, actor: Actor): Expr;
+}
+
 export class Counter {
   readonly slot: number;
   /** The bounds that apply to some branch. */
@@ -73,6 +93,7 @@ export class Counter {
   /** The slots that the waits read. */
   readonly reads: ReadonlySet<number>;
   readonly #isReady: Callable;
+  readonly #staysReady: Callable;
   readonly #count: Type;
   readonly #t: Builder;
 
@@ -80,6 +101,7 @@ export class Counter {
   constructor(
     readonly actor: Actor,
     guards: Guards,
+    urgency?: Urgency,
   ) {
     const { t } = actor;
     const changing = actor.binders.find(({ set }) => readsState(set, t.model));
@@ -97,16 +119,20 @@ export class Counter {
     const key = actor.key();
     const names = namesOfBinders(actor.binders).map(patternOf);
     const pattern = names.length > 1 ? ({ kind: "tuple", items: names } as const) : names[0];
-    const body = guards.any(waits.map(({ step, guard }) => actor.at(step, guard)));
-    this.#isReady = t.define(key ? [key.type] : [], (value) =>
-      pattern ? t.renamed(t.node("let", BOOL, { pattern, value, body })) : actor.some(body),
-    );
+    const define = (resolve: (guard: Expr) => Expr): Callable => {
+      const body = guards.any(waits.map(({ step, guard }) => actor.at(step, resolve(guard))));
+      return t.define(key ? [key.type] : [], (value) =>
+        t.renamed(pattern ? t.node("let", BOOL, { pattern, value, body }) : actor.some(body)),
+      );
+    };
+    this.#isReady = define((guard) => urgency?.atTick(guard, t) ?? guard);
+    this.#staysReady = urgency ? define((guard) => urgency.betweenTicks(guard, actor)) : this.#isReady;
     const high = Math.max(...this.deadlines.map(({ ticks }) => ticks));
     const bounds = this.deadlines.map(({ ticks, ticksBound }) => ticksBound ?? ticks);
     const highBound = bounds.reduce((one, other) => combineBounds("max", one, other));
     const of: Type = { kind: "range", low: 1, high, ...(highBound !== high && { highBound }) };
     this.#count = { kind: "option", of };
-    const type: Type = key ? { kind: "function", key: key.type, value: this.#count } : this.#count;
+    const type: Type = key ? { kind: "function", key: this.#keysFor(key.type), value: this.#count } : this.#count;
     this.slot = t.variable("waited", type, key ? t.emptyMap(type) : t.none(of)).slot;
     t.variables[this.slot] = { ...present(t.variables[this.slot]), scope: { kind: "hidden", labels: [] } };
     this.#t = t;
@@ -145,7 +171,7 @@ export class Counter {
   /** Restarts the counts of the disabled instances. */
   settle(): Block {
     const t = this.#t;
-    return this.#forEach((key, isReady) => {
+    return this.#forEach(this.#staysReady, (key, isReady) => {
       const condition = t.join("and", t.not(this.#isZero(key)), t.not(isReady));
       return t.statement("if", { condition, then: [this.clear(key)], else: [], hasHiddenReads: true });
     });
@@ -154,14 +180,23 @@ export class Counter {
   /** Counts a tick for the enabled instances. */
   raise(): Block {
     const t = this.#t;
-    return this.#forEach((key, isReady) => t.branch(isReady, [this.#put(key, t.plus(this.#waited(key), t.number(1)))]));
+    return this.#forEach(this.#isReady, (key, isReady) =>
+      t.branch(isReady, [this.#put(key, t.plus(this.#waited(key), t.number(1)))]),
+    );
   }
 
-  #forEach(write: (key: Expr | undefined, isReady: Expr) => Statement): Block {
+  #forEach(isReady: Callable, write: (key: Expr | undefined, isReady: Expr) => Statement): Block {
     const t = this.#t;
-    if (this.actor.key() === undefined) return [write(undefined, this.#isReady())];
+    if (this.actor.key() === undefined) return [write(undefined, isReady())];
     const [binder, key] = t.each(this.#instances());
-    return [t.statement("for", { binders: [binder], body: [write(key, this.#isReady(key))] })];
+    return [t.statement("for", { binders: [binder], body: [write(key, isReady(key))] })];
+  }
+
+  /** An inferred range need not contain the instances, since a definition does not check its arguments. */
+  #keysFor(inferred: Type): Type {
+    const frame = new Frame(programOf(this.actor.t.model));
+    const fits = resultOrFault(() => hasType(evaluate(this.#instances(), frame), setOf(inferred)));
+    return fits === false ? withoutRanges(inferred) : inferred;
   }
 
   #instances(): Expr {
@@ -194,4 +229,9 @@ export class Counter {
   #placeOf(key: Expr | undefined) {
     return { slot: this.slot, path: key ? [{ kind: "key", key, span: key.span } as const] : [] };
   }
+}
+
+function withoutRanges(type: Type): Type {
+  if (type.kind === "range") return INT;
+  return type.kind === "variants" || type.kind === "function" ? type : mapComponents(type, withoutRanges);
 }

@@ -21,7 +21,7 @@ import { fairGroupsOf, memberBinders } from "../../typed/ir/steps.js";
 import { patternOf } from "../../typed/ir/terms.js";
 import { blocksOf, childrenOf, ownExpressions, subpatternsOf } from "../../typed/ir/visit.js";
 import { eachSearchedPart } from "../../typed/program/program.js";
-import { Arithmetic, asNumbers, exactly, mixed, PRESENT, requirePlain } from "./arithmetic.js";
+import { Arithmetic, asNumbers, DEADLINE, exactly, mixed, PRESENT, requirePlain } from "./arithmetic.js";
 import { type Reason, Refusal } from "./errors.js";
 import { Floors } from "./floors.js";
 import { hasInstants, type Spans } from "./instants.js";
@@ -35,7 +35,6 @@ import {
   partOf,
   type Shape,
   shapeOf,
-  shifted,
   signed,
   UNORDERED,
   widened,
@@ -67,7 +66,7 @@ export class Inference {
     fixed?: Spans,
   ) {
     this.floors = new Floors(fixed);
-    this.arithmetic = new Arithmetic(this.floors);
+    this.arithmetic = new Arithmetic(this.floors, model.proof !== undefined);
     for (const { value } of model.constants) this.#plain(value);
     for (const process of model.processes) this.#binders(memberBinders(process));
     for (const { slot, initial, parameter } of model.initialisations) {
@@ -374,7 +373,7 @@ export class Inference {
       case "enabled":
       case "taken":
         for (const child of childrenOf(expr)) this.#plain(child);
-        return "isDeadline" in expr ? shifted(PRESENT, { ...ALL_INTS, low: 0 }) : undefined;
+        return "isDeadline" in expr ? DEADLINE : undefined;
     }
   }
 

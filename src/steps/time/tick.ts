@@ -8,12 +8,13 @@ import { slotsWrittenIn } from "../../typed/program/program.js";
 import { alwaysInvariants } from "../always-invariants.js";
 import { Builder, blockOf, type Callable } from "../memory/terms.js";
 import type { Model } from "../model.js";
-import { Actor, Counter } from "./counters.js";
+import { Actor, Counter, type Urgency } from "./counters.js";
 import { Refusal } from "./errors.js";
 import { Guards, isFalse } from "./guards.js";
 import { aged, atLeast, hasInstants, type Spans } from "./instants.js";
 import { NOW_SLOT } from "./lower.js";
 import { assumingTime } from "./premise.js";
+import { withCountsHidden } from "./stuttering.js";
 
 /* Adds the step that lets time pass, the counters that can hold it up, and the premise that time goes on. */
 
@@ -25,19 +26,28 @@ export interface Clock {
   readonly isReal: boolean;
   /** True if a tick that changes nothing is always a step. */
   readonly mayIdle?: boolean;
+  readonly urgency?: Urgency | undefined;
 }
 
-/** The messages of the model have their countdowns. Also returns the bounds of `within` and `delay`. */
-export function withTick(model: Model, clock: Clock): { model: Model; deadlines: readonly Deadline[] } {
+interface Ticking {
+  readonly model: Model;
+  /** The bounds of `within` and `delay`. */
+  readonly deadlines: readonly Deadline[];
+  /** The slots of the hidden bits that only a tick changes. */
+  readonly flags: readonly number[];
+}
+
+/** The messages of the model have their countdowns. */
+export function withTick(model: Model, clock: Clock): Ticking {
   const t = new Builder(model, model.tree.spec.name.span);
   const guards = new Guards(t);
   const actors = model.steppers.flatMap((stepper) => (stepper.kind === "lose" ? [] : new Actor(stepper, t)));
   const counters = actors.flatMap((actor) =>
-    actor.steps.some(({ within }) => within) ? new Counter(actor, guards) : [],
+    actor.steps.some(({ within }) => within) ? new Counter(actor, guards, clock.urgency) : [],
   );
-  const overdue = actors.map((actor) =>
-    actor.some(guards.any(actor.steps.map((step) => actor.at(step, guards.of(step.body, "overdue"))))),
-  );
+  const overdue = actors
+    .map((actor) => actor.some(guards.any(actor.steps.map((step) => actor.at(step, guards.of(step.body, "overdue"))))))
+    .map((guard) => clock.urgency?.atTick(guard, t) ?? guard);
   const due = guards.any([...counters.map((counter) => counter.isDue()), ...overdue]);
   const isDue = isFalse(due) ? undefined : t.define([], () => due);
   const body = [
@@ -68,7 +78,14 @@ export function withTick(model: Model, clock: Clock): { model: Model; deadlines:
   ];
   const ticking = t.complete({ ...model, actions: [...actions, tick], processes, steppers, claims });
   const whole = replaceExprs(ticking, "enabled", (use) => (use.isDeadline ? deadlineOf(use, counters, t) : use));
-  return { model: { ...whole, bindings: t.bindings }, deadlines };
+  const flags = t.addedSlots().slice(counters.length);
+  const hidden = withCountsHidden(
+    { ...whole, bindings: t.bindings },
+    actors,
+    counters,
+    isAboutSteps("property", model),
+  );
+  return { model: hidden, deadlines, flags };
 }
 
 function deadlineOf({ step, type, span }: ExprNode<"enabled">, counters: readonly Counter[], t: Builder): Expr {

@@ -13,6 +13,7 @@ import type { Model } from "../model.js";
 import { declarationSpan, type ResolvedSpec } from "../names/symbols.js";
 import { isTimed } from "../names/time.js";
 import { findFairCopies, withCopiesMarked } from "./copies.js";
+import type { Urgency } from "./counters.js";
 import { Refusal, refusalOf } from "./errors.js";
 import { Inference } from "./infer.js";
 import { clamped, floorOf, hasInstants, hasInstantsAsKeys, instantsIn, placeOf, type Spans } from "./instants.js";
@@ -39,31 +40,33 @@ interface Queries {
 const UNUSED = { low: 0, high: 0 };
 
 /** Returns a model without time as it is. */
-export function withTime(model: Model, queries?: Queries): Rewritten {
+export function withTime(model: Model, queries?: Queries, urgency?: Urgency): Rewritten {
   try {
     if (!hasNow(model)) return { model, diagnostics: [] };
-    return { model: model.proof ? rewriteForProof(model, model.proof) : rewrite(model, queries), diagnostics: [] };
+    const timed = model.proof ? rewriteForProof(model, model.proof, urgency) : rewrite(model, queries, urgency);
+    return { model: timed, diagnostics: [] };
   } catch (error) {
     if (error instanceof Refusal) return { model: undefined, diagnostics: [error.diagnostic] };
     throw error;
   }
 }
 
-/** Returns the same spec with each duration doubled; undefined if its numbers would be too large. */
-export function withHalfTicks(original: Model): Model | undefined {
-  const { durations } = new Inference(original).arithmetic;
-  const doubled = replaceParts(original, (part, old) => {
-    if ("ticks" in part && "span" in part) return { ...part, ticks: 2 * Number(part.ticks) };
+/** Returns the same spec with `parts` ticks for each one; undefined if it counts ticks, or gets too large numbers. */
+export function withFinerTicks(original: Model, parts: number): Model | undefined {
+  const { durations, countsTicks } = new Inference(original).arithmetic;
+  if (countsTicks) return undefined;
+  const scaled = replaceParts(original, (part, old) => {
+    if ("ticks" in part && "span" in part) return { ...part, ticks: parts * Number(part.ticks) };
     const side = durations.get(old as Expr);
     if (side === undefined) return part;
     const right = (part as Record<typeof side, Expr>)[side];
     const node = { type: INT, span: right.span };
     return {
       ...part,
-      [side]: { kind: "arithmetic", ...node, operator: "*", left: { kind: "literal", ...node, value: 2 }, right },
+      [side]: { kind: "arithmetic", ...node, operator: "*", left: { kind: "literal", ...node, value: parts }, right },
     };
   });
-  return withTime(doubled).model;
+  return withTime(scaled).model;
 }
 
 /** Returns the model that traces show: `now` rises, and instants keep their values. It has the same slots and steps. */
@@ -100,17 +103,17 @@ export function findRefusalOfTime(
 }
 
 /** Returns a model without `time`, in which `now` is a variable like any other. Durations can stay symbolic. */
-function rewriteForProof(original: Model, proof: ProofParts): Model {
+function rewriteForProof(original: Model, proof: ProofParts, urgency?: Urgency): Model {
   const { scope, ...now } = present(original.variables[NOW_SLOT]);
   // A spec with a `now` of its own cannot name this one.
   const written =
     now.name === NOW_PLACE ? { ...original, variables: original.variables.with(NOW_SLOT, now) } : original;
-  const clock = { spans: new Map(), isReal: true };
+  const clock = { spans: new Map(), isReal: true, urgency };
   const { model, deadlines } = withTick(withStores(written, clock), clock);
   return { ...model, proof: { ...proof, deadlines, written } };
 }
 
-function rewrite(original: Model, queries?: Queries): Model {
+function rewrite(original: Model, queries?: Queries, urgency?: Urgency): Model {
   const shown = original.shows.slice(original.shows.length - (queries?.count ?? 0));
   if (queries && !queries.searched.time) throw new Refusal("untimedQuery", present(shown[0]));
   refuseDeclarations(original);
@@ -119,13 +122,13 @@ function rewrite(original: Model, queries?: Queries): Model {
   for (const show of shown)
     if (!queries?.searched.time?.isReal || show.value?.type.kind === "bool") inference.addQuery(show);
   const spans = inference.floors.solve();
-  const clock = { spans, isReal: false };
-  const { model, deadlines } = withTick(withStores(original, clock), clock);
+  const clock = { spans, isReal: false, urgency };
+  const { model, deadlines, flags } = withTick(withStores(original, clock), clock);
   const unfair = original.claims.find((_, at) => deadlines.length > 0 && hasAbstractFairness(at, original));
   if (unfair) throw new Refusal("abstractFairness", unfair);
   const { countsTicks } = inference.arithmetic;
   const copies = findFairCopies(original, inference.copies);
-  const time = { original, deadlines, countsTicks, spans, copies };
+  const time = { original, deadlines, flags, countsTicks, spans, copies };
   const stored = { ...withRanges(withCopiesMarked(model, copies), spans), time };
   return queries?.searched.time?.isReal ? withRealNow(stored) : stored;
 }

@@ -1,28 +1,30 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../../src/agenda/check.js";
-import { hasRemark } from "../../../src/engine/remark.js";
+import { formatTimeScope } from "../../../src/engine/remarks/time-scope.js";
 import { modelOf } from "../../support/spec.js";
 import { design, failing } from "./support.js";
 
 /* The counts are those of twins that count down by hand. */
 
+const [CONTINUOUS, HALVES, TICKS] = ["in continuous time", "in whole and half ticks", "within ticks"];
+
 describe("a timed design", () => {
   it.each([
-    ["breaker", "right", 60, true],
-    ["bucket", "two", 162, false],
-    ["fischer", "right", 103, true],
-    ["generals", "right", 9351, true],
-    ["heartbeat", "right", 133, true],
-    ["lease", "right", 2562, true],
-    ["pause", "right", 729, true],
-    ["pause", "fenced", 1493, true],
-    ["physical_clocks", "right", 23_948, false],
-    ["raft_lease", "right", 5533, true],
-    ["wrap", "right", 18_606, false],
-  ])("%s holds in its model %s", async (name, model, states, coversHalfTicks) => {
+    ["breaker", "right", 60, HALVES],
+    ["bucket", "two", 162, TICKS],
+    ["fischer", "right", 103, HALVES],
+    ["generals", "right", 9351, HALVES],
+    ["heartbeat", "right", 133, HALVES],
+    ["lease", "right", 2562, CONTINUOUS],
+    ["pause", "right", 729, CONTINUOUS],
+    ["pause", "fenced", 1493, CONTINUOUS],
+    ["physical_clocks", "right", 23_948, TICKS],
+    ["raft_lease", "right", 5533, CONTINUOUS],
+    ["wrap", "right", 18_606, CONTINUOUS],
+  ])("%s holds in its model %s", async (name, model, states, scope) => {
     const result = await check(modelOf(design(name), model), { workers: 1 });
     expect([result.status, (result.renumbering ?? result).counts.states]).toEqual(["holds", states]);
-    expect(hasRemark(result, "half ticks undecided")).toBe(!coversHalfTicks);
+    expect(formatTimeScope(result)).toBe(scope);
     expect(result.remarks.filter(({ level }) => level === "doubt")).toEqual([]);
   });
 

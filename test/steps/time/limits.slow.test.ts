@@ -25,8 +25,8 @@ const timers = (limit: number) => `spec Timers
   action Reset(k in 1..3) { when now >= at[k] + ${limit} or now <= at[k] + ${limit}  at[k] := now }
   invariant Past: at[1] <= now`;
 
-it("gives the half ticks 100,000 states in both engines, and says if they are cut off", async () => {
-  expect(formatReport(await checked(timers(8)))).not.toContain("half ticks");
-  const report = formatReport(await checked(timers(25), { engine: "generated" })).replaceAll(/\s+/g, " ");
-  expect(report).toMatch(/half ticks are not covered, because their search was cut off at 100,\d{3} states/i);
+it("searches half ticks for a property without a cap", async () => {
+  const text = `${timers(25)}\n  property Stays: always at[1] <= now`;
+  const report = formatReport(await checked(text, { engine: "generated" }));
+  expect(report).toMatch(/Past +holds in continuous time.*Stays +holds in whole and half ticks/s);
 });

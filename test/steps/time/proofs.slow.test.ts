@@ -23,11 +23,11 @@ const inductionOf = (text: string, ...every: string[]) =>
   prove({ text }, solver, { every, seconds: AMPLE_SECONDS, isInductionOnly: true });
 
 describe("Fischer's lock", () => {
-  it("is proved for every Wait > Write, in whole ticks", async () => {
+  it("is proved for every Wait > Write, in continuous time", async () => {
     const result = await proofOf(FISCHER, ["N", "Write", "Wait"]);
     expect(result.status).toBe("proved");
-    expect(formatScope(result)).toBe(" for every N >= 1, Write >= 1 and Wait > Write, in whole ticks");
-    expect(result.remarks.map(({ message }) => message)).toEqual(["assumes that P.write happens within Write"]);
+    expect(formatScope(result)).toBe(" for every N >= 1, Write >= 1 and Wait > Write, in continuous time");
+    expect(result.remarks[0]?.message).toBe("assumes that P.write happens within Write");
     expect(hasRemark(result.smallSearch ?? { remarks: [] }, "whole ticks")).toBe(false);
   });
 
@@ -39,7 +39,7 @@ describe("Fischer's lock", () => {
 
   it("has its assumption in the table of the explorer", async () => {
     const table = await proofTable({ text: FISCHER }, solver, { every: ["Write", "Wait"], seconds: AMPLE_SECONDS });
-    expect(formatScope(table)).toMatch(/Wait > Write, in whole ticks$/);
+    expect(formatScope(table)).toMatch(/Wait > Write, in continuous time$/);
   });
 
   it.each(["Enters", "deadlock"])("is refused for %s", async (claim) => {
@@ -100,7 +100,8 @@ describe("a symbolic duration", () => {
       channel c of bool max 1, delay D
       action Ask { when not isBusy  isBusy := true  send true to c  next := now }
       action Hear { receive _ from c  isEarly := not isBusy or now < next  isBusy := false }
-      invariant InOrder: not isEarly`;
+      invariant InOrder: not isEarly
+      model m { holds InOrder within ticks }`;
     const { status, lemmas } = await proofOf(text, ["D"]);
     expect([status, lemmas?.text]).toEqual(["proved", expect.stringContaining("now")]);
   });
@@ -171,8 +172,49 @@ describe("a claim that only half ticks break", () => {
   it("is proved if the model counts ticks", async () => {
     const text = `${WHOLE}  model m { holds Whole within ticks }`;
     const report = formatProof(await proofOf(text, []), { source: new Source("t.steps", text), style: plain });
-    expect(report).toMatch(/Proved in whole ticks.*The proof does not cover half ticks/s);
+    expect(report).toMatch(/Proved within ticks/);
   });
+});
+
+describe("a spec that is not closed", () => {
+  const SLIP = `spec T  const D = 3  const C = 1  assume D >= 1
+    var start: time = now  var bad: bool = false  var a: 0..C = 0  var b: 0..C = 0
+    action RaiseA { when a < C  a += 1 }
+    action RaiseB { when b < C  b += 1 }
+    action Slip { when a + b == 2 * C and now > start + D and now < start + 2  bad := true }
+    invariant Safe: not bad`;
+
+  it("is proved if a complete search covers the time between its ticks", async () => {
+    const result = await proofOf(SLIP, []);
+    expect([result.status, formatScope(result)]).toEqual(["proved", expect.stringMatching(/in continuous time$/)]);
+  });
+
+  it.each([
+    ["other values", SLIP, ["D"], "no search with half ticks covers every D"],
+    ["more states than the cap", SLIP.replace("C = 1", "C = 400").replace("D = 3", "D = 1"), [], "was cut off"],
+    ["an age as a number", `${SLIP.replace("D = 3", "D = 1")}  invariant Age: min(now - start, 3) <= 3`, [], "counts"],
+    [
+      "two instants that a check cannot compare",
+      `${SLIP}  var t: time = now  invariant Same: t == start`,
+      [],
+      "neither",
+    ],
+  ])("is undecided for %s, also in the table", async (_, text, every, reason) => {
+    const verdict = { status: "undecided", reason: expect.stringContaining(reason) };
+    expect((await proofOf(text, every)).claims[0]).toMatchObject(verdict);
+    if (!text.includes("C = 400"))
+      expect((await proofTable({ text }, solver, { every, seconds: AMPLE_SECONDS })).status).toBe("undecided");
+  });
+});
+
+it("covers continuous time with a lemma that compares two stored instants", async () => {
+  const text = `spec T  const Term = 3  var expiry: time = now  var ends: time = now
+    action Grant { when now >= expiry  expiry := now + Term }
+    action Learn { ends := expiry }
+    assume Term >= 0
+    invariant Covered: ends <= expiry`;
+  const result = await proofOf(text, ["Term"]);
+  expect([result.status, formatScope(result)]).toEqual(["proved", expect.stringMatching(/in continuous time$/)]);
 });
 
 it.each([

@@ -149,17 +149,17 @@ process P within 2 {
 });
 
 describe("a verdict with time", () => {
-  it("says in whole ticks, and names its bounds", async () => {
+  it("says which instants it covers, and names its bounds", async () => {
     const result = await checked(design("heartbeat"), { claims: ["Accurate"] });
-    expect(formatHeadline(result, plain)).toMatch(/^Holds for all time, in whole ticks: every reachable state/);
+    expect(formatHeadline(result, plain)).toMatch(/^Holds in continuous time: every reachable state/);
     expect(result.remarks.find(({ code }) => code === "whole ticks")?.message).toBe(
       "assumes that Beat happens within 1, that Suspect happens within 1 and that `beats` delivers within 2",
     );
   });
 
-  it("says if half ticks do not apply", async () => {
+  it("is undecided if half ticks do not apply", async () => {
     const result = await checked(`${HEAD}action A { n := max(0, min(now - a, 3)) }\ninvariant I: n <= 3`);
-    expect([result.status, hasRemark(result, "half ticks undecided")]).toEqual(["holds", true]);
+    expect([result.status, result.gaps?.[0]?.code]).toEqual(["incomplete", "half ticks undecided"]);
   });
 
   it("is undecided if only half ticks break an assertion", async () => {
@@ -175,7 +175,6 @@ describe("a verdict with time", () => {
     const result = await checked(`spec T  var a: time = now  var isSeen: bool = false  done when true
       action Look { when ${guard}  isSeen := true }  reachable Seen: isSeen`);
     expect([result.status, result.claims[1]?.status]).toEqual([status, verdict]);
-    expect(hasRemark(result, "half ticks undecided")).toBe(false);
   });
 
   it("is undecided if only half ticks break a claim that renumbering decides", async () => {

@@ -51,3 +51,25 @@ it.each([
   const spec = `${LATE}\naction Beat within 1 { when n == 0 }\nproperty P: eventually n == 1`;
   expect(await outcomeOf(spec, `${lines}; fails P`)).toBe(outcome);
 });
+
+describe.each([
+  ["", ""],
+  ["a step invariant", "step invariant S: n' >= n"],
+  ["`taken` in a step invariant", "step invariant S: taken Poll => n == 0"],
+  ["`taken` in a property", "property S: always (taken Poll => n == 0)"],
+])("the hidden flags of a tick close no loop and open none: %s", (_, claim) => {
+  const spec = `spec T  var t: time = now  var n: 0..1 = 0  var on: bool = false
+    action Poll { when now >= t + 1  t := now }
+    action Flip { on := not on }
+    property P: eventually n == 1
+    ${claim}`;
+
+  it.each([
+    ["Tick; Poll", "fits"],
+    ["Tick; Poll; Tick; Poll; Tick; Poll", "fits"],
+    ["Tick; Tick; Tick; Poll", "fits"],
+    ["Flip; Flip", "fails"],
+  ])("%s", async (lines, outcome) => {
+    expect(await outcomeOf(spec, `${lines}; fails P`)).toBe(outcome);
+  });
+});

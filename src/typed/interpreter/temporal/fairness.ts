@@ -6,6 +6,7 @@ import { datumText } from "../../../engine/datum-text.js";
 import type { Permutation } from "../../../engine/permutations.js";
 import type { FairGroup, Fairness, Transfers } from "../../../engine/temporal.js";
 import { type Fault, resultOrFault } from "../../../engine/transition-system.js";
+import { visibleChangeOf } from "../../ir/bookkeeping.js";
 import type { Expr, FairnessGroup, StepPart, Stepper, StepReference } from "../../ir/ir.js";
 import { namesOfBinders } from "../../ir/visit.js";
 import { type ExprAtom, type ExprCondition, trueAtom } from "../../program/atoms.js";
@@ -41,6 +42,8 @@ interface DeclaredGroup {
 interface ActorVariants {
   readonly always: readonly number[];
   readonly conditional: readonly DeclaredGroup[];
+  /** Index into `Actors.conditions`. If it is false, the step changes only counts of time, and belongs to no group. */
+  readonly change: number | undefined;
   readonly byGroups: Map<string, number>;
 }
 
@@ -76,6 +79,7 @@ export class Actors implements Fairness {
   readonly #ownGroups = new Map<number, number | undefined>();
   /** By actor and transfers: the actor of its steps that have them. */
   readonly #transferring = new Map<string, number>();
+  readonly #change: number | undefined;
 
   constructor(program: Program) {
     this.#program = program;
@@ -83,6 +87,13 @@ export class Actors implements Fairness {
     const declared = resultOrFault(() => program.model.fairness.flatMap((each) => this.#declare(each)));
     this.#declared = Array.isArray(declared) ? declared : [];
     this.fault = Array.isArray(declared) ? undefined : declared;
+    const counting = program.model.steppers.flatMap((each) =>
+      each.kind !== "lose" && this.mayBeFair(each) && this.#stepperOf(each)[1].mayOnlyCount
+        ? this.#stepperOf(each)[1]
+        : [],
+    );
+    const change = counting[0] && trueAtom(visibleChangeOf(program.model, counting[0].span));
+    this.#change = change && this.conditions.push({ ...change, about: "step" }) - 1;
   }
 
   groupsOf(actor: number): readonly number[] {
@@ -123,9 +134,9 @@ export class Actors implements Fairness {
   actorWhere(actor: number, isTrue: (condition: number) => boolean): number {
     const variants = this.#variants.get(actor);
     if (variants === undefined) return actor;
-    const { always, conditional, byGroups } = variants;
+    const { always, conditional, change, byGroups } = variants;
     const counted = conditional.filter(({ condition }) => condition !== undefined && isTrue(condition));
-    const groups = [...always, ...counted.map(({ group }) => group)];
+    const groups = change === undefined || isTrue(change) ? [...always, ...counted.map(({ group }) => group)] : [];
     const variant = cached(byGroups, groups.join(), () => this.#newActor(groups, this.loss?.transfersOf(actor)));
     this.#variants.set(variant, variants);
     return variant;
@@ -172,7 +183,7 @@ export class Actors implements Fairness {
   }
 
   #addActor(stepper: Exclude<Stepper, { kind: "lose" }>, values: readonly Value[]): number {
-    const [index, { fairness, name }] = this.#stepperOf(stepper);
+    const [index, { fairness, name, mayOnlyCount }] = this.#stepperOf(stepper);
     const named = this.#declared.filter(({ members }) =>
       members.some(
         ({ kind, index: other, wanted }) => kind === stepper.kind && other === index && hasArguments(values, wanted),
@@ -185,8 +196,9 @@ export class Actors implements Fairness {
     const conditional = named.filter(({ condition }) => condition !== undefined);
     const actor = this.#groupsOf.push(always) - 1;
     this.#ownGroups.set(actor, own[0]);
-    if (conditional.length > 0)
-      this.#variants.set(actor, { always, conditional, byGroups: new Map([[always.join(), actor]]) });
+    const change = mayOnlyCount && this.#change;
+    if (conditional.length > 0 || change !== undefined)
+      this.#variants.set(actor, { always, conditional, change, byGroups: new Map([[always.join(), actor]]) });
     return actor;
   }
 

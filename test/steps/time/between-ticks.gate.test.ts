@@ -1,0 +1,93 @@
+import { describe, expect, it } from "vitest";
+import { check } from "../../../src/agenda/check.js";
+import { present } from "../../../src/base/present.js";
+import type { InternalOptions } from "../../../src/check/options.js";
+import { formatTimeScope } from "../../../src/engine/remarks/time-scope.js";
+import type { CheckResult } from "../../../src/engine/result.js";
+import { formatReport } from "../../../src/library-reports.js";
+import { modelOf } from "../../support/spec.js";
+import { compareWithUntimedTwin } from "./random/stuttering.js";
+import { checked, design } from "./support.js";
+
+const HEAD = "spec T  var t: time = now  var u: time = now  var n: 0..9 = 0  done when true\n";
+/** Reaches `n == steps` by that many steps within one tick, each strictly later than the last. */
+const squeezed = (
+  steps: number,
+) => `${HEAD}action Step { when n < ${steps} and now > u and now <= t + 1  u := now  n += 1 }
+  invariant I: n < ${steps}\n`;
+
+const compiled = (text: string, options?: InternalOptions) => checked(text, { engine: "generated", ...options });
+const premiseOf = ({ remarks }: CheckResult) => remarks.find(({ evidence }) => evidence)?.evidence?.premise;
+
+describe("a violation between ticks leaves its claim undecided", () => {
+  it.each([
+    [2, "half"],
+    [3, "1/3 of"],
+    [5, "1/6 of"],
+  ])("if it needs %i steps in one tick", async (steps, length) => {
+    const result = await compiled(squeezed(steps));
+    expect([result.status, premiseOf(result)]).toEqual(["incomplete", `with ticks of ${length} the length`]);
+  });
+
+  it("if a false alarm of open ties is nearer", async () => {
+    const result = await compiled(`${squeezed(3)}action Never { when now > t and now <= t  n := 9 }`);
+    expect([result.status, premiseOf(result)]).toEqual(["incomplete", "with ticks of 1/3 of the length"]);
+  });
+
+  it.each(["debounce", "handover"])("in the design %s", async (name) => {
+    const statusOf = async (model: string) => (await check(modelOf(design(name), model), { workers: 1 })).status;
+    expect([await statusOf("right"), await statusOf("between")]).toEqual(["holds", "incomplete"]);
+  });
+});
+
+describe("a verdict says which instants it covers", () => {
+  it.each([
+    ["action A { when now >= t + 1  n := 1 }  invariant I: n == 1 => now >= t + 1", "in continuous time"],
+    ["action A { when now > t + 1  n := 1 }  invariant I: n == 1 => now > t", "in continuous time"],
+    ["action A { when now > t and now <= t  n := 1 }  invariant I: n == 0", "in whole and half ticks"],
+    ["action A within 1 { n := 1 }  property I: eventually n == 1", "in whole and half ticks"],
+    ["action A { n := 1 }  step invariant I: n' >= n", "in whole and half ticks"],
+    ["action A { n := min(now - t, 3) }  invariant I: n <= 3  model m { holds I within ticks }", "within ticks"],
+  ])("%s", async (steps, scope) => {
+    const result = await checked(HEAD + steps.replace("  model", "\nmodel"));
+    expect([result.status, formatTimeScope(result, "I")]).toEqual(["holds", scope]);
+    expect(formatReport(result)).toMatch(
+      new RegExp(`no deadlock +holds in whole ticks.*I +holds ${scope}.*Holds ${scope}:`, "s"),
+    );
+  });
+});
+
+describe("if the search with half ticks does not end", () => {
+  const AGES = `${HEAD}action A { when now > t + 20  t := now }  action B { when now > u + 20  u := now }\n`;
+
+  it.each([
+    ["a property", "property I: always t <= now"],
+    ["a `reachable` that whole ticks miss", "reachable I: now < t"],
+    ["an assertion", "action C { let isLate = now > t  assert isLate or now <= t }"],
+  ])("%s is undecided, and the advice begins with the limit", async (_, claim) => {
+    const result = await compiled(AGES + claim, { maxStates: 1000 });
+    expect([result.status, result.exact]).toEqual(["incomplete", true]);
+    expect(present(result.gaps)[0]?.repair).toMatch(/^To search on, raise --max-states.*Only if/);
+  });
+
+  it("deadlock alone holds in whole ticks", async () => {
+    const result = await compiled(`${AGES}action C { n := min(now - t, 3) }`);
+    expect([result.status, formatTimeScope(result)]).toEqual(["holds", "in whole ticks"]);
+  });
+
+  it("no provisional result holds", async () => {
+    const statuses = new Set<string>();
+    await compiled(squeezed(3), { onProvisional: ({ status }) => void statuses.add(status) });
+    expect([...statuses]).toEqual(["incomplete"]);
+  });
+});
+
+it("a constraint that only half ticks leave gives no plain holds", async () => {
+  const text = `${HEAD}action A { when now > t and now < t + 1 and n < 5  n += 1 }
+    constraint Few: n < 2  invariant I: n < 4`;
+  expect((await checked(text)).status).toBe("incomplete");
+});
+
+it.each([1, 2, 3])("`taken` and `fair` beside `within` have the verdicts of a twin without time: seed %i", (seed) =>
+  compareWithUntimedTwin(seed, "generated"),
+);
