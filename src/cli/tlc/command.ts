@@ -30,8 +30,9 @@ Flags of TLC, before or after the module:
   -Xmx4g                  limit the memory
   -DTLA-Library=FOLDERS   look for modules here, too
   -Dtlc2.tool.queue.IStateQueue=StateDeque  search depth first
+  -metadir FOLDER         create this folder, which stays empty (default: states)
   --allow-write FOLDER    let the module write files here (not a flag of TLC)
-Flags that change no result are ignored, such as -metadir, -cleanup, -fp and -jar. All others are refused.
+Flags that change no result are ignored, such as -cleanup, -fp and -jar. All others are refused.
 Modules are also found in the folders of -cp or CLASSPATH. JAVA_TOOL_OPTIONS counts as in Java.
 
 \`everystep tlc tla2sany.SANY [-s] [-l] [-error-codes] FILES\` only reports the errors of modules.

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync } from "node:fs";
-import { dirname } from "node:path";
-import { orCannotWrite } from "../../node/files.js";
+import { dirname, isAbsolute, join } from "node:path";
+import { attempt } from "../../node/attempt.js";
 import { type Output, refuseOutput } from "../../node/outputs.js";
 import type { TlcFlags, TraceFormat } from "./flags.js";
 
@@ -26,13 +26,12 @@ export const WALK: Output = {
 
 const DUMP: Output = { isOwn: (start) => /^(State \d+:|strict digraph DiskGraph)/.test(start), isExclusive: true };
 
-/** Replaces `${metadir}` at the start of the file of `-dump` by the folder of states, and creates that. */
-export function placeDump(flags: TlcFlags): void {
-  const { dump, metadir = "states" } = flags;
-  const file = dump?.file.replace(/^\$\{metadir\}/, () => metadir);
-  if (dump === undefined || file === undefined || file === dump.file) return;
-  orCannotWrite(file, () => mkdirSync(metadir, { recursive: true }));
-  flags.dump = { ...dump, file };
+/** Creates the folder of states, which scripts expect. It replaces `${metadir}` in the file of `-dump`. */
+export function createMetadir(flags: TlcFlags): void {
+  const { dump, module, metadir = isAbsolute(module) ? join(dirname(module), "states") : "states" } = flags;
+  // No search needs it, so a read-only folder is no obstacle.
+  attempt(() => mkdirSync(metadir, { recursive: true }));
+  if (dump !== undefined) flags.dump = { ...dump, file: dump.file.replace(/^\$\{metadir\}/, () => metadir) };
 }
 
 export function snapshotOf(dump: NonNullable<TlcFlags["dump"]>): string | undefined {

@@ -12,7 +12,7 @@ import type { Failure } from "./failures.js";
 import { FlagError, parseFlags, type TlcFlags } from "./flags.js";
 import { describe, loadJob, refuseUnsupported } from "./load.js";
 import { codes, formatElapsed, formatNow, Messages } from "./messages.js";
-import { placeDump } from "./outputs.js";
+import { createMetadir } from "./outputs.js";
 import { runSany, SANY } from "./sany.js";
 import { runSearch } from "./search.js";
 import { printSimulationCounts, runSimulation } from "./simulation.js";
@@ -28,7 +28,7 @@ export async function runTlc(args: readonly string[], write: (text: string) => v
     if (args.some((word) => SANY.test(word))) return await runSany(args, out);
     const flags = parseFlags(args);
     refuseUnsupported(flags);
-    placeDump(flags);
+    createMetadir(flags);
     out = new Messages(write, flags);
     useLanguage("tla");
     if (ended === undefined) status = await run(flags, out);

@@ -40,6 +40,8 @@ export const CONSTANT_KEYS = ["config", "spec", "revision"];
 /** Keys whose values depend only on the state. */
 export const STABLE_KEYS = ["level", "trace", "action", ...CONSTANT_KEYS];
 const COUNTS = ["queue", "distinct", "initial", "generated", "diameter", "duration"] as const;
+/** A simulation of TLC has these only as fields of `stats`. */
+const KEYS_OF_SEARCH = ["queue", "distinct", "initial", "generated"];
 /** A compiled search brings these up to date only after a batch. */
 const LAGGING_KEYS = ["queue", "generated", "stats"];
 
@@ -323,6 +325,8 @@ export class Effects {
     const { heap, spec, options, checksDeadlock } = this.#machine;
     const record = (fields: Record<string, Datum>): Value => fromDatum(heap, { record: Object.entries(fields) });
     if (LAGGING_KEYS.includes(name)) this.#refuse?.();
+    if (options.staysInConstraints && options.mode === "simulate" && KEYS_OF_SEARCH.includes(name))
+      throw new ValueError("key", `\`TLCGet("${name}")\` is not defined in a simulation`);
     const counts = this.#counts();
     const count = COUNTS.find((each) => each === name);
     if (count !== undefined) return fromInteger(heap, counts[count]);

@@ -152,7 +152,7 @@ function load(loader: Loader, options: LoadOptions): Spec | undefined {
   const root = loader.loadRoot();
   if (root === undefined) return undefined;
   const context = contextOf(loader, root, problems);
-  const withAdditions = resolveAdditions(context, additions ?? {});
+  const withAdditions = loader.asPartOf(root, () => resolveAdditions(context, additions ?? {}));
   const overrides = new Overrides(loader, { followsTlc: options.pluscal === "tlc" });
   const levels = new Levels(loader, problems);
   levels.checkAll();

@@ -97,6 +97,14 @@ export class Loader {
     return parsed && this.#resolve(parsed, parsed.syntax.name.text, this.#ofUser);
   }
 
+  /** Resolves what TLC adds to the text of the root module. So nothing in it can import that module. */
+  asPartOf<T>(root: Module, resolve: () => T): T {
+    this.#open.push(root);
+    const resolved = resolve();
+    this.#open.pop();
+    return resolved;
+  }
+
   /** Returns the module of an `EXTENDS` or `INSTANCE`, or undefined after an error. */
   find({ module: from, problems }: Context, name: ast.Name, isLocal: boolean): Module | undefined {
     const { text, span } = name;

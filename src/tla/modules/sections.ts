@@ -101,24 +101,22 @@ function namedOf(target: Definition | Declaration, span: Span): Named {
 function findDefinition(context: Context, section: string, name: ast.Name): Definition | Declaration | undefined {
   const { module, problems, loader } = context;
   const { text, span } = name;
+  // An `ALIAS` only shapes traces, and TLC checks a model without it.
+  const code = section === "ALIAS" ? codes.noEffect : codes.config;
   const entry = module.names.get(text);
   const untranslated = entry === undefined ? loader.untranslatedIn(module) : undefined;
   if (untranslated !== undefined) problems.addAll(untranslated);
   else if (entry === undefined) {
-    problems.report(codes.config, span, `the module \`${module.name}\` has no definition ${quote(text)}`, () => ({
-      hint: hintFor(context, text),
+    problems.report(code, span, `the module \`${module.name}\` has no definition ${quote(text)}`, () => ({
+      hint: hintFor(context, section, text),
     }));
   } else if (entry.kind !== "definition" && entry.kind !== "constant") {
-    problems.report(
-      codes.config,
-      span,
-      `\`${section}\` needs a definition, but ${quote(text)} is ${describeEntry(entry)}`,
-    );
+    problems.report(code, span, `\`${section}\` needs a definition, but ${quote(text)} is ${describeEntry(entry)}`);
   } else if (arityOf(entry) > 0) {
     const message = `\`${section}\` cannot take ${quote(text)}, which needs ${countArguments(arityOf(entry))}`;
     const names = Array.from({ length: arityOf(entry) }, (_, at) => "xyz"[at] ?? `x${at + 1}`).join(", ");
     const quantifier = section === "NEXT" ? "\\E" : "\\A";
-    problems.report(codes.config, span, message, {
+    problems.report(code, span, message, {
       hint: `name a definition without parameters, like \`All == ${quantifier} ${names} \\in S : ${text}(${names})\``,
       notes: [{ message: `${quote(text)} is defined here`, span: entry.span }],
     });
@@ -126,12 +124,12 @@ function findDefinition(context: Context, section: string, name: ast.Name): Defi
   return undefined;
 }
 
-function hintFor({ module }: Context, text: string): Hint | undefined {
+function hintFor({ module }: Context, section: string, text: string): Hint | undefined {
   if (text === "TRUE" || text === "FALSE") return "a configuration lists names of definitions, not expressions";
   const names = module.definitions.map(({ name }) => name);
   const member = names.find((name) => name.endsWith(`!${text}`));
   if (member !== undefined) return `give \`${member}\` a name of its own: \`${text} == ${member}\``;
-  return suggestionHint(text, [...names, ...CONFIG_KEYWORDS]);
+  return suggestionHint(text, [...names, ...[...CONFIG_KEYWORDS].filter((keyword) => keyword !== section)]);
 }
 
 function checkBehaviour({ module, problems, loader }: Context, config: ast.Config, isClaimed: boolean, start: Span) {

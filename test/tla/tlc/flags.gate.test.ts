@@ -65,7 +65,7 @@ describe("claims on the command line", () => {
     [["-invlevel", "many"], 1],
     [["-postCondition", "Shallow"], 1],
     [["-postCondition", "M!Missing"], 150],
-    [["-postCondition", "M!Shallow"], 10],
+    [["-postCondition", "M!Shallow"], 150],
   ])("%j ends with %i", async (flags, expected) => {
     expect((await tlc(write(RING, "SPECIFICATION Spec"), ...flags)).status).toBe(expected);
   });
@@ -77,6 +77,24 @@ describe("claims on the command line", () => {
     expect(status).toBe(10);
     expect(text).toContain("Error: Postcondition Deep at line 3, col 9 to line 3, col 37 of module Post is false.");
   });
+
+  test("that module cannot import the spec", async () => {
+    const folder = temporaryFolder();
+    write("I == INSTANCE M WITH x <- 0, y <- 0  True == TRUE", "", "Post", folder);
+    const { status, text } = await tlc(write(RING, "SPECIFICATION Spec", "M", folder), "-postCondition", "Post!True");
+    expect(status).toBe(150);
+    expect(text).toContain("M → Post → M");
+  });
+
+  test.each([...["distinct", "generated", "queue", "initial"].map((key) => [key, 10] as const), ["diameter", 0]])(
+    "after a simulation, a postcondition on TLCGet(%j) ends with %i",
+    async (key, expected) => {
+      const folder = temporaryFolder();
+      write(`Known == TLCGet("${key}") >= 0`, "", "Post", folder);
+      const flags = ["-simulate", "num=2", "-deadlock", "-postCondition", "Post!Known"];
+      expect((await tlc(write(RING, "SPECIFICATION Spec", "M", folder), ...flags)).status).toBe(expected);
+    },
+  );
 });
 
 describe("-loadTrace", () => {

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { runTlc } from "../../../src/cli/tlc/run.js";
 import { useLanguage } from "../../../src/report/values.js";
@@ -136,5 +136,32 @@ describe("tla2sany.SANY", () => {
   ])("%s with %j", async (body, flags, status, line) => {
     const found = await tlc("-cp", "tla2tools.jar", "tla2sany.SANY", ...flags, write(""), write(body));
     expect(found).toEqual({ status, text: expect.stringContaining(line) });
+  });
+});
+
+describe("what a script finds after TLC", () => {
+  const FLIP = "VARIABLE x Init == x = 0 Next == x' = 1 - x Zero == x = 0 Unary(a) == a";
+
+  test.each([
+    ["states", []],
+    ["states", ["-cleanup", "-simulate", "num=1"]],
+    ["deep", ["-metadir", "deep/states"]],
+  ])("the folder %s exists with %j", async (name, flags) => {
+    const path = write(FLIP, "INIT Init NEXT Next");
+    const inFolder = (flag: string) => (flag.includes("/") ? join(dirname(path), flag) : flag);
+    expect((await tlc(path, ...flags.map(inFolder))).status).toBe(0);
+    expect(readdirSync(dirname(path)).sort()).toEqual(["M.cfg", "M.tla", name]);
+  });
+
+  test.each([
+    ["ALIAS Alias", 0],
+    ["ALIAS x", 0],
+    ["ALIAS Unary", 0],
+    ["ALIAS Alias INVARIANT Zero", 12],
+  ])("%s gives a warning and the status %i", async (config, expected) => {
+    const { status, text } = await tlc(write(FLIP, `INIT Init NEXT Next ${config}`));
+    expect(status).toBe(expected);
+    expect(text).toContain("W0303");
+    expect(text).not.toContain("did you mean `ALIAS`");
   });
 });
