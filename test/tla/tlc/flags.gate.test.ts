@@ -86,15 +86,18 @@ describe("claims on the command line", () => {
     expect(text).toContain("M → Post → M");
   });
 
-  test.each([...["distinct", "generated", "queue", "initial"].map((key) => [key, 10] as const), ["diameter", 0]])(
-    "after a simulation, a postcondition on TLCGet(%j) ends with %i",
-    async (key, expected) => {
-      const folder = temporaryFolder();
-      write(`Known == TLCGet("${key}") >= 0`, "", "Post", folder);
-      const flags = ["-simulate", "num=2", "-deadlock", "-postCondition", "Post!Known"];
-      expect((await tlc(write(RING, "SPECIFICATION Spec", "M", folder), ...flags)).status).toBe(expected);
-    },
-  );
+  test.each([
+    ["distinct", 10],
+    ["generated", 10],
+    ["queue", 10],
+    ["initial", 10],
+    ["diameter", 0],
+  ])("after a simulation, a postcondition on TLCGet(%j) ends with %i", async (key, expected) => {
+    const folder = temporaryFolder();
+    write(`Known == TLCGet("${key}") >= 0`, "", "Post", folder);
+    const flags = ["-simulate", "num=2", "-deadlock", "-postCondition", "Post!Known"];
+    expect((await tlc(write(RING, "SPECIFICATION Spec", "M", folder), ...flags)).status).toBe(expected);
+  });
 });
 
 describe("-loadTrace", () => {

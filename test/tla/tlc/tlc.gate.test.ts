@@ -112,14 +112,14 @@ describe("warnings", () => {
 });
 
 describe("flags", () => {
-  test("those of Java and of TLC's data structures are ignored, and no file is written", async () => {
+  test("those of Java and of TLC's data structures are ignored, but for the folder of states", async () => {
     const before = readdirSync(folder);
     const java = "-XX:+UseParallelGC -Xss16m -Xmx8g -Dfile.encoding=UTF-8 -cp tla2tools.jar tlc2.TLC";
     const flags = `${java} -lncheck final -cleanup -fp 3 -checkpoint 0 -gzip -metadir ${path("meta")}`.split(" ");
     const { status, text } = await tlc("Constraint.tla", ...flags, "-dumptrace", "tlc", path("trace.tlc"));
     expect(status).toBe(0);
     expect(text).not.toContain("Warning");
-    expect(readdirSync(folder)).toEqual(before);
+    expect(readdirSync(folder).sort()).toEqual([...before, "meta"].sort());
   });
 
   test.each([
