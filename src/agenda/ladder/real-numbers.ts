@@ -3,6 +3,7 @@ import { joinList } from "../../base/diagnostic.js";
 import { contextOf, listQuestions } from "../../check/caveats.js";
 import { NO_PLACE } from "../../engine/note.js";
 import { remarkOn, withRemarks } from "../../engine/remark.js";
+import type { Question } from "../../engine/remarks/doubt.js";
 import type { CheckResult } from "../../engine/result.js";
 import { Climb, type Ground } from "./climb.js";
 import { withDoubtsWithin, withoutMarks } from "./findings.js";
@@ -42,18 +43,25 @@ export class RealNumbers {
   /** Returns the renumbered result with what the doubts find in a plain rung, and names what they leave out. */
   async withDoubts(): Promise<CheckResult> {
     const { ground, renumbered, climb } = this;
-    const sought = this.#listSought();
-    if (sought.length === 0) return renumbered;
+    const questions = this.#listQuestions();
+    const decisive = questions.filter(({ decides }) => decides !== undefined);
+    const open = decisive.reduce((result, each) => each.leaveOpen("`numbers` has no bound")(result), renumbered);
+    const sought = questions.flatMap((each) => (each.decides === "known" ? [] : each.sought));
+    if (sought.length === 0) return open;
     await this.#climbTo(Math.max(FOR_DOUBTS.states, FOR_DOUBTS.share * renumbered.counts.states));
     const rung = climb.complete;
     const searched = rung && { ...withoutMarks(rung, ground.model), remarks: renumbered.remarks };
-    const { remarks, gaps } = searched ? await withDoubtsWithin(searched, rung, ground) : renumbered;
+    const { remarks, gaps: found = [] } = searched ? await withDoubtsWithin(searched, rung, ground) : renumbered;
+    const unsearched = (climb.end === "top" ? [] : (open.gaps ?? []))
+      .filter((gap) => !renumbered.gaps?.includes(gap))
+      .map((gap) => ({ ...gap, repair: `To search on, bound \`numbers\` too. ${gap.repair}` }));
+    const gaps = [...found, ...unsearched];
     // A limit that ends one of these searches changes no status.
     const named = remarks.map((each) => (each.code === "variant unfinished" ? { ...each, level: "caveat" } : each));
     const scope = rung ? `only runs with ${joinList(rung.conditions)} were` : "no run was";
     const message = `${scope} searched for ${joinList(sought)}: to choose these runs, bound \`numbers\` too`;
     const unexamined = remarkOn("doubts unexamined", { claims: [], span: NO_PLACE, message });
-    const doubted = { ...renumbered, remarks: named, ...(gaps && { gaps }) };
+    const doubted = { ...renumbered, remarks: named, ...(gaps.length > 0 && { gaps }) };
     return withRemarks(doubted, climb.end === "top" ? [] : [unexamined]);
   }
 
@@ -69,14 +77,15 @@ export class RealNumbers {
       await climb.turns.take();
   }
 
-  #listSought(): string[] {
+  /** Returns the first question of each doubt, with what it seeks. */
+  #listQuestions(): (Question & { readonly sought: string })[] {
     const { model, options, clock } = this.ground;
-    const sought: string[] = [];
+    const all: (Question & { readonly sought: string })[] = [];
     listQuestions(model, (doubt) => {
       const [first] = doubt.questions?.(this.renumbered, model, contextOf(options, clock)) ?? [];
-      if (first !== undefined && !first.isAnswered) sought.push(doubt.sought ?? first.name);
+      if (first !== undefined) all.push({ ...first, sought: doubt.sought ?? first.name });
       return [];
     });
-    return sought;
+    return all;
   }
 }

@@ -32,6 +32,8 @@ export interface Uncovered {
   readonly reason: string;
   /** Present if a limit has ended the search. */
   readonly cut?: Cut | undefined;
+  /** How to search on, unless `cut` shows that. */
+  readonly advice?: string | undefined;
 }
 
 interface Verdicts {
@@ -118,24 +120,32 @@ export class Cover {
   async #searchHalves(search: Search): Promise<void> {
     if (this.#left.length === 0) return;
     const counting = this.model.time?.countsTicks;
-    const halved = withFinerTicks(this.#original, 2);
-    if (halved === undefined) {
-      const cause = counting
-        ? `\`${excerptOf(counting, this.model)}\` counts whole ticks`
-        : "the durations are too long";
-      return this.#leaveOpen(`${cause}, so half ticks do not apply`);
+    if (counting) {
+      const reason = `\`${excerptOf(counting, this.model)}\` counts whole ticks, so half ticks do not apply`;
+      return this.#leaveOpen({ reason, advice: "To search on, only compare ages, as in `now - t >= 3`." });
     }
+    const halved = withFinerTicks(this.#original, 2);
+    if (halved === undefined)
+      return this.#leaveOpen({
+        reason: "the durations are too long for half ticks",
+        advice: "To search on, choose a longer tick.",
+      });
     while (this.#left.length > 0) {
       const claims = this.#left;
       const size = this.dependent.length > 0 ? "whole" : "like the first";
       const found = await search(this.#withDeadlockRule(halved), claims, size);
       if (this.#addViolation(found, claims, 2)) continue;
-      if (this.#staysInside(found)) this.#settle(this.#listPassed(found, claims), this.halved);
-      else return this.#leaveOpen("half ticks lead outside the constraints");
+      if (!this.#staysInside(found))
+        return this.#leaveOpen({
+          reason: "only half ticks leave the constraints",
+          advice: "To search on, loosen them.",
+        });
+      this.#settle(this.#listPassed(found, claims), this.halved);
+      const { cut, faults } = found;
       const [open] = found.claims.filter(({ name }) => this.#left.includes(name));
-      if (found.cut) this.#leaveOpen(`the search with half ticks was ${describeCut(found.cut)}`, found.cut);
-      else if (found.faults.length > 0) this.#leaveOpen("an error ends the search with half ticks");
-      else this.#leaveOpen(`half ticks leave it open: ${open?.reason ?? "their search has not ended"}`);
+      const why = faults.length > 0 ? "a step ends in an error" : open?.reason;
+      const end = cut ? `was ${describeCut(cut)}` : `has no verdict: ${why}`;
+      this.#leaveOpen({ reason: `the search with half ticks ${end}`, cut });
     }
   }
 
@@ -166,9 +176,9 @@ export class Cover {
     return true;
   }
 
-  #leaveOpen(reason: string, cut?: Cut): void {
+  #leaveOpen(cause: Omit<Uncovered, "claims">): void {
     const claims = this.dependent;
-    if (claims.length > 0) this.uncovered = { claims, reason, cut };
+    if (claims.length > 0) this.uncovered = { claims, ...cause };
     this.#left = [];
   }
 

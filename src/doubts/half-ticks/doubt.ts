@@ -65,12 +65,20 @@ function askAboutTime(first: CheckResult, model: Model, { limits }: QuestionCont
     const gap = gapOf({ claims: dependent, reason: `half ticks are not covered, since ${cause}`, cut });
     return withGaps(result, dependent.length === 0 ? [] : [gap]);
   };
-  return [{ name: "half ticks", doubt: { search: "the search with half ticks", claims }, answer, leaveOpen }];
+  return [
+    {
+      name: "half ticks",
+      decides: "by search",
+      doubt: { search: "the search with half ticks", claims },
+      answer,
+      leaveOpen,
+    },
+  ];
 }
 
 /** Returns a question that needs no search. */
 function known(amend: Amendment): Question {
-  return { name: "half ticks", isAnswered: true, answer: async () => amend, leaveOpen: () => amend };
+  return { name: "half ticks", decides: "known", answer: async () => amend, leaveOpen: () => amend };
 }
 
 function optionsOf(
@@ -110,14 +118,12 @@ function withCover(result: CheckResult, { continuous, halved, violations, uncove
   return withRemarks(withGaps(result, gaps), remarks);
 }
 
-function gapOf({ claims, reason, cut }: Uncovered): Gap {
-  return { code: "half ticks undecided", reason, repair: `${adviseOnSearch(cut)} ${IF_DISCRETE}`, claims };
+function gapOf({ claims, reason, cut, advice = cut && adviseOnCut(cut) }: Uncovered): Gap {
+  return { code: "half ticks undecided", reason, repair: advice ? `${advice} ${IF_DISCRETE}` : IF_DISCRETE, claims };
 }
 
-function adviseOnSearch(cut: Cut | undefined): string {
-  switch (cut?.kind) {
-    case undefined:
-      return "To search between ticks, compare each age with a duration, as in `now >= t + 3`, and compute nothing from it.";
+function adviseOnCut(cut: Cut): string {
+  switch (cut.kind) {
     case "max-states":
     case "max-depth":
       return `To search on, raise --${cut.kind}, or leave it out.`;

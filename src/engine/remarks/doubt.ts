@@ -8,8 +8,8 @@ import type { SimulationResult } from "../simulation-result.js";
 import type { Signal } from "../time-slices.js";
 
 /**
- * A test of what a verdict rests on. It adds remarks, and changes no status, count or trace. Each member is one moment
- * at which it may speak, and most doubts have one or two. See docs/internals/doubts.md.
+ * A test of what a verdict rests on. It adds remarks, and changes no count or trace. Only the one about time changes
+ * a status. Each member is one moment at which it may speak. See docs/internals/doubts.md.
  */
 export interface Doubt<M extends Outline = Outline, E extends Engine<unknown> = Engine<unknown>> {
   /** Returns what the text assumes, as remarks on these claims. A check and a simulation ask. */
@@ -104,8 +104,8 @@ export interface Question {
    * ends a search. `search` is a noun phrase.
    */
   readonly doubt?: { readonly search: string; readonly claims: readonly string[]; readonly details?: RemarkDetails };
-  /** True if `answer` needs no search. */
-  readonly isAnswered?: true;
+  /** Present if verdicts stand only with its answer. `known`: that needs no search, so `leaveOpen` gives it too. */
+  readonly decides?: "known" | "by search";
   /** A search may end at its budget. The answer itself has to say what that leaves open. */
   answer(check: CheckVariant): Promise<Amendment>;
   /** Stands in for `answer` if no engine supports a variant, or a search never returns. `reason` is a clause. */

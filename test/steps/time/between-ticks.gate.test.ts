@@ -82,6 +82,23 @@ describe("if the search with half ticks does not end", () => {
   });
 });
 
+it.each([
+  ["now > t and now < t + 1", "messages 1", "To search on, bound `numbers` too"],
+  ["now >= t + 1 and now <= t", "messages 1", undefined],
+  ["now > t and now < t", "messages 1, numbers 2", undefined],
+])(
+  "a model with bounds covers half ticks only at the numbers that it has searched: %s",
+  async (guard, bounds, advice) => {
+    const text = `spec T  var n: 0.. = 0  var seen: 0.. = 0  var t: time = now  var bad: bool = false  channel c of bool
+    action Send { send true to c }
+    action Raise { when seen == n  n += 1  t := now }
+    action See { seen := n }
+    action Between { when len(c) == 3 and ${guard}  bad := true }
+    invariant I: not bad and seen <= n\nmodel m { bounded ${bounds} }`;
+    expect((await compiled(text)).gaps?.[0]?.repair.split(".")[0]).toBe(advice);
+  },
+);
+
 it("a constraint that only half ticks leave gives no plain holds", async () => {
   const text = `${HEAD}action A { when now > t and now < t + 1 and n < 5  n += 1 }
     constraint Few: n < 2  invariant I: n < 4`;
