@@ -36,19 +36,13 @@ async function resultOf(model: Model, options: CheckOptions): Promise<CheckResul
   return { ...result, seconds: 0, engine: { name: "reference", refused: undefined } };
 }
 
-/** The budgets for races and half ticks buy the interpreter far fewer states. That is too few for these files. */
-const BEYOND_BUDGET = [
-  "specs/treiber.steps",
-  "specs/proofs/account.steps",
-  "specs/proofs/ticket_progress.steps",
-  "specs/time/lease.steps",
-  "specs/bugs/cockroachdb_lease.steps",
-];
+/** The budget for races buys the interpreter far fewer states. That is too few for these files. */
+const BEYOND_BUDGET = ["specs/treiber.steps", "specs/proofs/account.steps", "specs/proofs/ticket_progress.steps"];
 
 /** Omits the note that such a budget has ended, and how a race is shown. Its claim and its cause stay. */
 function withinBudget(result: CheckResult): CheckResult {
   const remarks = result.remarks
-    .filter(({ code }) => code !== "atomicity undecided" && code !== "half ticks undecided")
+    .filter(({ code }) => code !== "atomicity undecided")
     .map((each) => (each.code === "depends on atomicity" ? { ...each, repair: undefined, evidence: undefined } : each));
   return { ...result, remarks };
 }
