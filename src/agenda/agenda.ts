@@ -9,6 +9,7 @@ import type { PausedSearch } from "../check/running/pauses.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
 import { languageOf } from "../languages.js";
+import { fitsWithoutGarbage } from "../search/storage/garbage.js";
 import { type Find, withFinder, withNewFailures, withoutPassed } from "./finds.js";
 import type { HuntAccount } from "./hunt-account.js";
 import { yieldingToWalks } from "./runs/yielding.js";
@@ -24,6 +25,8 @@ import { COSTS, LASTING, LONG, SEEMING_BUDGET, SHARES, SHORT } from "./work.js";
 
 /** The tasks that store states give way once the process has used this share of its memory. */
 const SHARE_OF_MEMORY = 1 / 2;
+/** The share by which it may grow between two collections for their sake. */
+const GROWTH_OF_MEMORY = 0.05;
 
 interface Entry extends Row {
   readonly task: Task;
@@ -51,6 +54,8 @@ export class Agenda {
   readonly #closing = new AbortController();
   #firstEntry: Entry | undefined;
   #entries: readonly Entry[] = [];
+  /** Whether memory was spare without garbage, and the resident bytes up to which that answer stays. */
+  #collected = { fits: true, until: 0 };
   /** The shortest first, because a claim keeps the first trace that it gets. */
   readonly #finds: Find[] = [];
   #profile: Profile | undefined;
@@ -97,8 +102,13 @@ export class Agenda {
 
   /** False if the tasks have to leave the rest of the memory to the first search. */
   get hasSpareMemory(): boolean {
-    const { resident, memory = Infinity } = this.options;
-    return (resident?.() ?? 0) <= SHARE_OF_MEMORY * memory;
+    const { resident = () => 0, memory = Infinity, collectGarbage } = this.options;
+    const fits = (): boolean => resident() <= SHARE_OF_MEMORY * memory;
+    if (fits()) return true;
+    if (resident() <= this.#collected.until) return this.#collected.fits;
+    const isSpare = fitsWithoutGarbage(fits, collectGarbage);
+    this.#collected = { fits: isSpare, until: isSpare ? resident() + GROWTH_OF_MEMORY * memory : Infinity };
+    return isSpare;
   }
 
   get isLasting(): boolean {

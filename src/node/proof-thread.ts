@@ -4,10 +4,14 @@ import { useOptions } from "../base/advised-command.js";
 import { ProofRefused } from "../prove/problem.js";
 import { prove } from "../prove/prove.js";
 import type { ProofProgress } from "../prove/result.js";
+import { collectGarbage } from "./heap-watch.js";
 import type { ProofAnswer, ProofJob, ProofMessage } from "./proof-messages.js";
 import { loadZ3 } from "./z3.js";
 
 /* The script of the thread of a proof. No other thread loads the prover or the solver. */
+
+// `measureGrowth` finds it there.
+Object.assign(globalThis, { gc: collectGarbage });
 
 const send = (message: ProofMessage): void => parentPort?.postMessage(message);
 

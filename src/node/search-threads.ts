@@ -18,10 +18,15 @@ export interface ThreadData {
   readonly opened: Int32Array;
 }
 
+/** Milliseconds between two polls for the end of a worker, and their number. */
+const END_POLLS = { interval: 10, count: 500 };
+
 export class NodeThreads implements Threads {
   readonly #script: URL;
   protected readonly workers: Worker[] = [];
   readonly #opened: Int32Array[] = [];
+  /** Tests whether each worker that was ended last still runs. */
+  #ending: readonly (() => boolean)[] = [];
   readonly #forks: Threads[] = [];
   #failure: string | undefined;
 
@@ -65,9 +70,23 @@ export class NodeThreads implements Threads {
 
   end(): void {
     for (const fork of this.#forks) fork.end();
+    if (this.#opened.length > 0) this.#ending = this.#opened.splice(0).map(watchFile);
     for (const worker of this.workers.splice(0)) void worker.terminate();
-    this.#opened.length = 0;
   }
+
+  awaitEnd(): void {
+    for (const fork of this.#forks) fork.awaitEnd?.();
+    const unchanging = new Int32Array(new SharedArrayBuffer(4));
+    for (let left = END_POLLS.count; left > 0 && this.#ending.some((isRunning) => isRunning()); left--)
+      Atomics.wait(unchanging, 0, 0, END_POLLS.interval);
+  }
+}
+
+/** Returns a test of whether a worker's file is still open. Another file may get its descriptor meanwhile. */
+function watchFile(opened: Int32Array): () => boolean {
+  const readInode = () => attempt(() => fstatSync(Atomics.load(opened, 0) - 1))?.ino;
+  const inode = readInode();
+  return () => inode !== undefined && readInode() === inode;
 }
 
 /** True if a file is closed. `opened`: its descriptor plus one, or 0 if there is none yet. */

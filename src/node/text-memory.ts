@@ -4,6 +4,7 @@ import type { Diagnostic } from "../base/diagnostic.js";
 import { MemoryWatch } from "../check/memory-watch.js";
 import { languageOfFile } from "../engine/language.js";
 import { formatSize } from "../report/phrases.js";
+import { fitsWithoutGarbage } from "../search/storage/garbage.js";
 import { defaultMemory } from "./free-memory.js";
 import { collectGarbage, isHeapExhausted } from "./heap-watch.js";
 
@@ -129,9 +130,7 @@ export function reserveWithin(memory: number | undefined): (path: string, bytes:
   return (path, bytes) => {
     limit ??= defaultMemory().bytes;
     const most = limit - bytes;
-    if (process.memoryUsage.rss() <= most) return;
-    collectGarbage();
-    if (process.memoryUsage.rss() <= most) return;
+    if (fitsWithoutGarbage(() => process.memoryUsage.rss() <= most, collectGarbage)) return;
     const message = `the data of \`${path}\` does not fit into ${Math.round(limit / 2 ** 20)} MiB of memory`;
     throw callError(DATA_EXCEEDS_MEMORY, message, "allow more memory, or check a part of the file");
   };

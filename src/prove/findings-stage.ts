@@ -112,7 +112,7 @@ async function checkSmall(given: Model, claims: readonly string[], budget: Budge
   const limits = limitsOf(budget, probe, deadline)?.options;
   if (limits === undefined) return undefined;
   const maxSteps = STEPS_FACTOR * limits.maxSteps;
-  const options = { ...limits, maxSteps, claims, continue: true, resident: measureGrowth() };
+  const options = { ...limits, maxSteps, claims, continue: true, ...measureGrowth() };
   const { constraints } = given;
   let result = await checkUntil(deadline, model, options, checkRealStates);
   if (!result.exact && constraints.length > 0)

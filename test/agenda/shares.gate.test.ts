@@ -191,4 +191,17 @@ describe("in a check of liveness", () => {
     expect(await workWith(4e11)).toBeGreaterThan(0);
     expect(await workWith(6e11)).toBe(0);
   });
+
+  it("garbage does not count towards that half", async () => {
+    let resident = 6e11;
+    const collectGarbage = (): void => {
+      resident = 4e11;
+    };
+    const { work } = await checkCounted(
+      model,
+      { longAt: 1 },
+      { memory: 1e12, resident: () => resident, collectGarbage },
+    );
+    expect(work.watching + work.finding).toBeGreaterThan(0);
+  });
 });

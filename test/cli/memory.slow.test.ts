@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { describe, expect, it } from "vitest";
 import { everystep, needs, preloading, root, run } from "../support/command.js";
+import { together } from "../support/command-clock.js";
 import { folderWith } from "./specs.js";
 
 needs("library");
@@ -150,6 +151,37 @@ describe("--memory", () => {
     const { stdout, stderr, status } = everystep(args, { cwd, env: printPeak });
     expect([status, stdout]).toEqual([0, expect.stringContaining(count)]);
     expect(Number(stderr) / 1024).toBeLessThan(1.1 * 200);
+  });
+
+  it.each([0, 24])("finds a lasso on disk beside %i MiB that no collection has freed yet", (garbage) => {
+    const cwd = folderWith({
+      "Tenants.cfg": "SPECIFICATION Spec PROPERTY Settles",
+      "Tenants.tla": String.raw`---- MODULE Tenants ----
+        EXTENDS Naturals
+        VARIABLES left, report
+        vars == <<left, report>>
+        T == 1..4
+        Init == left = [t \in T |-> 22] /\ report = [n \in 0..159 |-> 22]
+        Spend(t) == /\ left[t] > 0
+                    /\ left' = [left EXCEPT ![t] = @ - 1]
+                    /\ report' = [report EXCEPT ![30 * t] = left'[t]]
+        Refill == /\ \A t \in T : left[t] = 0
+                  /\ left' = [left EXCEPT ![1] = 1] /\ report' = [report EXCEPT ![30] = 1]
+        Next == Refill \/ \E t \in T : Spend(t)
+        Spec == Init /\ [][Next]_vars /\ WF_vars(Refill) /\ \A t \in T : WF_vars(Spend(t))
+        Settles == <>[](left[1] = 0)
+        ====`,
+    });
+    // Near the limit, the process seems this much larger, up to the point at which a search collects by itself.
+    const littering = preloading(
+      "command",
+      `const { rss } = process.memoryUsage;
+      process.memoryUsage.rss = () => Math.max(rss(), Math.min(rss() + ${garbage} * 2 ** 20, 203 * 2 ** 20));`,
+    );
+    const args = ["check", "Tenants.tla", "--memory", "200m"];
+    const { stdout, stderr, status } = everystep(args, { cwd, env: together(printPeak, littering) });
+    expect([status, stdout]).toEqual([1, expect.stringContaining("\nFails: Settles.\n279,841 states")]);
+    expect(Number(stderr.trim().split("\n").at(-1)) / 1024).toBeLessThan(1.1 * 200);
   });
 
   const shelves = (init: string, next: string, config = "") => ({

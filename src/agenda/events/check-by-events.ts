@@ -6,6 +6,7 @@ import { undecidedResult } from "../../check/undecided-result.js";
 import { withRemarks } from "../../engine/remark.js";
 import type { CheckResult, Cut } from "../../engine/result.js";
 import { pacer } from "../../engine/time-slices.js";
+import { fitsWithoutGarbage } from "../../search/storage/garbage.js";
 import type { Agenda } from "../agenda.js";
 import { withNewFailures } from "../finds.js";
 import { EventSearch } from "./event-search.js";
@@ -58,9 +59,9 @@ function refusal(reason: string): Error {
 }
 
 function cutOf({ options, clock }: Agenda, states: number): Cut | undefined {
-  const { signal, seconds = 0, maxStates = Infinity, resident, memory = Infinity } = options;
+  const { signal, seconds = 0, maxStates = Infinity, resident, memory = Infinity, collectGarbage } = options;
   if (signal?.aborted) return { kind: signal.reason === "memory" ? "memory" : "interrupted" };
   if (clock.secondsLeft() === 0) return { kind: "time", seconds };
   if (states >= maxStates) return { kind: "max-states", limit: maxStates };
-  return (resident?.() ?? 0) > memory ? { kind: "memory" } : undefined;
+  return fitsWithoutGarbage(() => (resident?.() ?? 0) <= memory, collectGarbage) ? undefined : { kind: "memory" };
 }

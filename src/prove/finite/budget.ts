@@ -1,3 +1,4 @@
+import type { Resources } from "../../check/options/session.js";
 import type { Deadline } from "../deadline.js";
 import type { StateCost } from "../refute/probe.js";
 import { PRICES, SECOND } from "../work.js";
@@ -58,8 +59,9 @@ export function limitsOf(budget: Budget, probe: Probe, deadline: Deadline) {
 }
 
 /** Measures how the process grows from now on, because a search does not count all its values. A browser cannot. */
-export function measureGrowth(): (() => number) | undefined {
-  const usage = (globalThis as { process?: { memoryUsage?: { rss(): number } } }).process?.memoryUsage;
+export function measureGrowth(): Pick<Resources, "resident" | "collectGarbage"> {
+  const host = globalThis as { process?: { memoryUsage?: { rss(): number } }; gc?: () => void };
+  const usage = host.process?.memoryUsage;
   const start = usage?.rss() ?? 0;
-  return usage && (() => Math.max(0, usage.rss() - start));
+  return { resident: usage && (() => Math.max(0, usage.rss() - start)), collectGarbage: host.gc };
 }

@@ -87,7 +87,7 @@ export class CompleteSearch {
 
     const search = async (searched: Outline, claims: readonly string[]): Promise<CheckResult> => {
       deadline.throwIfOutOfTime();
-      const result = await checkUntil(deadline, searched, { ...limits.options, resident: measureGrowth(), claims });
+      const result = await checkUntil(deadline, searched, { ...limits.options, ...measureGrowth(), claims });
       spend("compilation");
       // The counts at a limit of memory can differ between runs.
       spend("compiledStep", limits.stepsPerState * (result.cut ? limits.options.maxStates : result.counts.states));

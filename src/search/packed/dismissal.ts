@@ -37,6 +37,7 @@ export class Dismissal {
     if (this.#isDone) return false;
     this.#isDone = true;
     this.#threads.end();
+    this.#threads.awaitEnd?.();
     this.#onDone();
     return true;
   }

@@ -51,6 +51,8 @@ export class GraphMemory implements PageSource {
 
   /** @throws RangeError unless the process may grow by this many bytes */
   require(bytes: number): void {
+    if (this.mayGrowBy(bytes)) return;
+    this.#budget.reclaimGarbage();
     if (!this.mayGrowBy(bytes)) throw new RangeError("no memory left");
   }
 
@@ -81,10 +83,12 @@ export class GraphMemory implements PageSource {
     const { chunks, disk } = this.#budget;
     if (chunks.spare > 0) return chunks.take();
     if (this.room < CHUNK && disk === undefined) this.#awaitThreads();
+    if (this.room < CHUNK && disk === undefined) this.#budget.reclaimGarbage();
     if (this.room < CHUNK) {
       if (disk !== undefined && this.lists.some((list) => list.spill(disk, CHUNK) > 0)) return chunks.take();
       if (held >= MIN_POOL_BYTES) return undefined;
-      this.require(CHUNK);
+      // A search may exceed its limit by more than this minimum, so what it has left must not decide the verdict.
+      if (disk === undefined) this.require(CHUNK);
     }
     this.#count(CHUNK);
     return chunks.take();

@@ -1,6 +1,7 @@
 import { type Disk, DiskError } from "./disk.js";
+import { COLLECTIONS } from "./garbage.js";
 import { GraphMemory } from "./graph-memory.js";
-import { Chunks } from "./row-file.js";
+import { CHUNK, Chunks } from "./row-file.js";
 
 /*
  * Limits the memory of a search. The limit applies to the resident memory of the whole process, of which the search
@@ -14,6 +15,8 @@ import { Chunks } from "./row-file.js";
  * The visited set grows as long as there is room. Queues may take a quarter of the budget, and less once the visited
  * set has taken the rest. Their newest chunks then move to disk, and the next ones reuse the memory. Only the memory of
  * dismissed threads returns to the system before the end.
+ *
+ * Both estimates include garbage. That may move data to disk, but `reclaim` precedes each end for lack of memory.
  */
 
 export interface Bounds {
@@ -122,6 +125,8 @@ export class MemoryBudget {
   readonly #collectGarbage: (() => void) | undefined;
   /** Resident bytes from which garbage is collected. */
   #collectAt: number;
+  /** Resident bytes after the latest `reclaim`. */
+  #reclaimed = 0;
   readonly #held: () => number;
   /** Resident memory before the search, without what the search holds. */
   #base: number;
@@ -205,26 +210,47 @@ export class MemoryBudget {
     const { free } = this;
     if (this.#isTight(free)) this.graph.pool.spill();
     const isTight = this.#isTight(free);
-    if (this.disk === undefined) return !isTight || (this.dismissThreads() && this.spillIfNeeded(queues));
+    if (this.disk === undefined) return !isTight || (this.reclaim() && this.spillIfNeeded(queues));
     if (isTight || inUse > this.queueShare * this.total) this.#move(queues, SPILLED_SHARE * inUse, this.disk);
     const excess = -Math.min(free + this.#setAside, this.unused);
     if (excess > EXCESS_WITH_THREADS * this.#limit && this.dismissThreads()) return this.spillIfNeeded(queues);
-    return excess < EXCESS * this.#limit;
+    return excess < EXCESS * this.#limit || (this.reclaim() && this.spillIfNeeded(queues));
+  }
+
+  /** Frees what a search can do without: its threads, or else its garbage. Returns false if there was neither. */
+  reclaim(): boolean {
+    return this.dismissThreads() || this.reclaimGarbage();
+  }
+
+  /** Returns false if the process cannot have gained garbage since the last call. */
+  reclaimGarbage(): boolean {
+    const resident = this.#resident;
+    if (resident === undefined || this.#collectGarbage === undefined) return false;
+    if (Math.max(resident(), this.#sample.resident) < this.#reclaimed + CHUNK) return false;
+    for (let left = COLLECTIONS; left > 0; left--) this.#collectGarbage();
+    this.#reclaimed = resident();
+    // A search that has filled its memory has written to its buffers.
+    this.#rebase(this.#reclaimed, this.#coming);
+    return true;
   }
 
   /** Ends the threads, and waits for their memory. Returns false if there are none. */
   dismissThreads(): boolean {
     if (this.#resident === undefined || !this.#threads?.dismiss()) return false;
     this.#collectGarbage?.();
-    const resident = settledValueOf(this.#resident);
-    const held = this.#all;
-    this.#sample = { at: performance.now(), resident, held };
     if (this.disk === undefined) this.#limit *= 1 + LEFT_BY_THREADS;
     this.#collectAt = (1 + SLACK) * this.#limit;
-    // The base of a lowered search includes the threads of the first one.
-    this.#base = Math.min(this.#base, Math.max(0, resident - held));
+    this.#reclaimed = 0;
+    this.#rebase(settledValueOf(this.#resident));
     this.#threads.onDismissed();
     return true;
+  }
+
+  /** The base may include garbage, and that of a lowered search the threads of the first one. */
+  #rebase(resident: number, buffers = 0): void {
+    const held = this.#all;
+    this.#sample = { at: performance.now(), resident, held };
+    this.#base = Math.min(this.#base, Math.max(0, resident - held - buffers));
   }
 
   #isTight(free: number): boolean {

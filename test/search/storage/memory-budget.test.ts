@@ -120,3 +120,64 @@ describe("a budget", () => {
     expect(budget.spillIfNeeded([rows])).toBe(false);
   });
 });
+
+describe("garbage", () => {
+  /** A process of 200 MiB at most, which frees its garbage only at the second collection. */
+  function littered(disk: Disk | undefined, atStart = 0) {
+    useCountingClock(25);
+    const now = { held: 10 * MiB, heap: 50 * MiB, garbage: atStart, collections: 0 };
+    const resident = (): number => now.heap + now.held + now.garbage;
+    const collectGarbage = (): void => {
+      if (++now.collections % 2 === 0) now.garbage = 0;
+    };
+    const budget = new MemoryBudget({ memory: 200 * MiB, disk, resident, collectGarbage }, () => now.held);
+    return { now, budget };
+  }
+
+  it.each([
+    ["without a disk", undefined, 136],
+    ["with a disk", new Counter(), 160],
+  ])("does not end a search %s", (_, disk, garbage) => {
+    const { now, budget } = littered(disk);
+    now.garbage = garbage * MiB;
+    expect(budget.spillIfNeeded([])).toBe(true);
+    now.held += 170 * MiB;
+    expect(budget.spillIfNeeded([])).toBe(false);
+  });
+
+  it("does not end a search if it was there at the start", () => {
+    const { now, budget } = littered(undefined, 40 * MiB);
+    now.garbage = 0;
+    now.held += 110 * MiB;
+    expect(budget.spillIfNeeded([])).toBe(true);
+  });
+
+  it("leaves no trace of the start, although the buffers of the search are resident by now", () => {
+    const now = { held: 0, other: 90 * MiB };
+    const bounds = { memory: 200 * MiB, resident: () => now.other + now.held, collectGarbage: () => {} };
+    const budget = new MemoryBudget(bounds, () => now.held, 20 * MiB);
+    Object.assign(now, { held: 110 * MiB, other: (50 + 20) * MiB });
+    expect(budget.spillIfNeeded([])).toBe(true);
+    expect(budget.free / MiB).toBeCloseTo(196 - 180);
+  });
+
+  it("is collected for a full process only once", () => {
+    const { now, budget } = littered(undefined);
+    now.held += 136 * MiB;
+    for (let call = 0; call < 10; call++) expect(budget.spillIfNeeded([])).toBe(false);
+    expect(now.collections).toBe(2);
+  });
+
+  it("does not keep a state graph without a disk from its pages", () => {
+    const { now, budget } = littered(undefined);
+    now.garbage = 139 * MiB;
+    expect(budget.graph.take(0)).toHaveLength(CHUNK);
+  });
+
+  it("does not decide whether a graph on disk gets its minimum", () => {
+    const { now, budget } = littered(new Counter());
+    now.heap += 139 * MiB;
+    expect([0, 3, 4].map((held) => budget.graph.take(held * CHUNK)?.length)).toEqual([CHUNK, CHUNK, undefined]);
+    expect(now.collections).toBe(0);
+  });
+});

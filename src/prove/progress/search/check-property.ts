@@ -48,7 +48,7 @@ export async function checkUnbounded(given: Model, name: string, budget: Budget,
   const maxStates = Math.min(budget.states, Math.ceil(limits.options.maxSteps / stepsPerState));
   // By default, the clock limits the look at a search that has taken too many steps.
   const maxLookMs = deadline.stopTime - performance.now();
-  const options = { ...limits.options, maxStates, maxLookMs, resident: measureGrowth(), claims: [name] };
+  const options = { ...limits.options, maxStates, maxLookMs, ...measureGrowth(), claims: [name] };
   const result = await checkUntil(deadline, model, options);
   // The counts at a limit of memory can differ between runs.
   const states = result.cut?.kind === "memory" ? maxStates : result.counts.states;
