@@ -20,7 +20,8 @@ export function listCopies(model: Model): readonly number[] {
   const flow = new Flow(model);
   for (let known = -1; known < flow.sums.size;) {
     known = flow.sums.size;
-    for (const { parameters, body } of model.actions) flow.addStep(parameters, body);
+    // A tick changes only ages and countdowns, which have bounds of their own.
+    for (const { parameters, body, isTick } of model.actions) if (!isTick) flow.addStep(parameters, body);
     for (const process of model.processes)
       for (const { body } of process.labels) flow.addStep(memberBinders(process), body);
   }

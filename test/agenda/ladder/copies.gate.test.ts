@@ -36,6 +36,10 @@ describe("a variable that only copies", () => {
     ],
     ["an element at a computed position", "var s: seq of int = [24]  action Read { seen := s[len(s)] }"],
     [
+      "from a channel with a delay",
+      "channel c of int, max 1, delay 1  action T { send 24 to c }  action H { receive n from c  seen := n }",
+    ],
+    [
       "from a channel",
       "channel c of int, max 1  action Tell { send max(count, word) to c }  action Hear { receive n from c  seen := n }",
     ],
