@@ -21,6 +21,8 @@ export interface StepCode<S> {
   hasFewInstances(step: TraceStep): boolean;
   /** Returns the nodes that the interpreters of this thread have evaluated so far. */
   evaluatedNodes(): number;
+  /** Returns undefined if the work needs more nodes. */
+  withinNodes<T>(nodes: number, work: () => T): T | undefined;
 }
 
 /** What the formulas of steps do, in a language without statements. */

@@ -5,11 +5,11 @@
 
 /**
  * A further search may do `growth` times the work of the first one, and the spare work, which takes a few seconds. The
- * units are those of base/meter.ts, or for `.steps` evaluated expressions.
+ * units are those of base/meter.ts, or for `.steps` evaluated nodes.
  */
 export const WORK = {
   growth: 32,
-  spare: { tla: { generated: 30e6, reference: 30e6 }, steps: { generated: 4e9, reference: 100e6 } },
+  spare: { tla: { generated: 30e6, reference: 30e6 }, steps: { generated: 4e9, reference: 50e6 } },
 };
 
 /** The search without an inexact `VIEW` may have `growth` times the states of the first one, and at least `states`. */

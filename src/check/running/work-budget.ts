@@ -16,19 +16,24 @@ import type { Search } from "../search.js";
 /** The `failure` of a search that this budget has ended. */
 export const WORK_EXHAUSTED = "work exhausted";
 
-/** The states until the next look, as a share of all so far. */
-const PACE = { rising: 1 / 8, steady: 1 };
+/** The least and the most states until the next look, as shares of all so far. */
+const PACE = { least: 1 / 16, most: 1 };
 
-/** The interpreter is slower than the search, so a look counts as this many states. */
-const STATES_PER_LOOK = 32;
+/**
+ * Compiled `.steps` can be a thousand times faster than a look, so looks have a limit in nodes. If the first one
+ * reaches it, all states count as that costly. If a later one does, the states have outgrown the budget.
+ */
+const MAX_NODES = { first: 200_000, later: 10_000_000 };
 
 export class WorkBudget<S> {
   /** The position of the search at which the next look is due. */
   nextLook: number;
   isSpent = false;
-  #left: number | undefined;
-  #last = { position: 0, cost: 0 };
+  #left = 0;
+  #last: { readonly position: number; readonly cost: number } | undefined;
   #probe: Engine<S> | undefined;
+  /** True if the first look has reached its limit. */
+  #isBlind = false;
 
   constructor(
     private readonly check: PreparedCheck<S>,
@@ -40,30 +45,46 @@ export class WorkBudget<S> {
   look(search: Search<S>): void {
     const { position } = search;
     if (position < this.nextLook) return;
-    const newest = search.sample().at(-1);
-    const cost = newest === undefined ? this.#last.cost : this.#costOf(newest());
+    const last = this.#last;
+    const cost = this.#measure(search);
     const spare = WORK.spare[languageOf(this.check.model).name][this.engineName];
     // The first look stands for the states that the check has already been able to search.
-    this.#left =
-      this.#left === undefined
-        ? spare + WORK.growth * cost * position
-        : this.#left - cost * (position - this.#last.position + STATES_PER_LOOK);
-    this.isSpent = this.#left < 0;
-    const pace = cost > this.#last.cost ? PACE.rising : PACE.steady;
-    const affordable = Math.min(pace * position, this.#left / (cost + 1));
-    this.nextLook = this.isSpent ? Infinity : position + Math.max(1, Math.ceil(affordable));
+    this.#left += last ? -cost * (position - last.position) : spare + WORK.growth * cost * position;
+    const affordable = this.#left / cost;
+    // If the cost keeps rising at its rate, it has at most doubled at the next look.
+    const untilDoubled = last ? (position - last.position) / Math.max(0, Math.log2(cost / last.cost)) : 0;
+    const states = Math.min(Math.max(untilDoubled, PACE.least * position), PACE.most * position, affordable);
+    this.isSpent = !(affordable >= 1);
+    this.nextLook = this.isSpent ? Infinity : position + Math.max(1, Math.floor(states));
     this.#last = { position, cost };
   }
 
-  /** Returns the work of the steps out of a state, and of the claims in it. */
-  #costOf(found: S): number {
-    const { engine, model, selected } = this.check;
+  /** Returns the work of the newest state, which is at least 1. */
+  #measure(search: Search<S>): number {
+    const newest = this.#isBlind ? undefined : search.sample().at(-1);
+    if (newest === undefined) return this.#last?.cost ?? 1;
+    const { engine } = this.check;
     this.#probe ??= this.#makeProbe();
     const probe = this.#probe;
-    const { system } = probe;
-    const state = probe === engine ? found : probe.stateOf(engine.values(found));
+    // Each engine of TLA+ has its own heap.
+    const state = probe === engine || probe.code ? newest() : probe.stateOf(engine.values(newest()));
     const count = (): number => probe.code?.evaluatedNodes() ?? meter.spent;
     const before = count();
+    const measure = (): number => {
+      this.#evaluate(probe, state);
+      return 1 + count() - before;
+    };
+    if (probe.code === undefined) return measure();
+    if (this.#last) return probe.code.withinNodes(MAX_NODES.later, measure) ?? Infinity;
+    const cost = probe.code.withinNodes(MAX_NODES.first, measure);
+    this.#isBlind = cost === undefined;
+    return cost ?? MAX_NODES.first;
+  }
+
+  /** Takes the steps out of a state, and evaluates the claims in it. */
+  #evaluate(probe: Engine<S>, state: S): void {
+    const { model, selected } = this.check;
+    const { system } = probe;
     let after = state;
     const step = (next: S): boolean => {
       after = next;
@@ -79,14 +100,16 @@ export class WorkBudget<S> {
         const property = probe.temporal().property(claim);
         for (const atom of property.atoms.keys()) property.truth(atom, state, after);
       });
-    return count() - before;
   }
 
-  /** A look must have no effect on the search, and must not find the memoised results of the interpreter. */
+  /**
+   * A look must have no effect on the search. It must neither find the memoised results of an interpreted search, nor
+   * hand its loops to compiled code, as the engine that replays `.steps` does.
+   */
   #makeProbe(): Engine<S> {
-    const { make, model, claims, engine } = this.check;
-    const { evaluating } = languageOf(model);
-    if (this.engineName === "generated" && evaluating?.maySearchAgain(model) !== false) return engine;
-    return make(evaluating?.apart(model) ?? model, claims);
+    const { model, claims, engine } = this.check;
+    const language = languageOf(model);
+    if (this.engineName === "generated" && language.evaluating?.maySearchAgain(model)) return engine;
+    return language.engine(language.evaluating?.apart(model) ?? model, claims) as Engine<S>;
   }
 }

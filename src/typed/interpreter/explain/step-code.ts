@@ -9,7 +9,7 @@ import { hasFewInstances } from "../../program/atoms.js";
 import { fromDatum, toDatum } from "../../values/datum.js";
 import type { State, Access as ValueAccess } from "../semantics/frame.js";
 import type { Interpreter } from "../semantics/interpreter.js";
-import { interpretedWork } from "../semantics/work.js";
+import { interpretedWork, withinWork } from "../semantics/work.js";
 import { blockedIn, eachBlockedIn } from "./deadlock.js";
 import { briefBranches, describeBranches, type Instance } from "./step.js";
 
@@ -53,6 +53,7 @@ export function stepCodeOf(system: Interpreter, spansOf: SpansOf): StepCode<Stat
       return action === undefined || hasFewInstances(action);
     },
     evaluatedNodes: interpretedWork,
+    withinNodes: withinWork,
   };
 }
 
