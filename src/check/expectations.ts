@@ -266,9 +266,10 @@ function implicitExpectations(result: CheckVerdicts, model: ChosenModel): Expect
   const isLeftOut = isByEvents(model.bounds ?? {}) && result.cut === undefined && deadlock?.status === "undecided";
   const isUnchecked = isLeftOut || (result.language === "tla" && deadlock?.status === "not selected");
   if (isAllowed || isUnchecked || deadlock === undefined || isGranted(deadlock)) {
-    const [gap] = gapsOf(undefined, result.gaps);
     const isOfFailure = model.expectations.some(({ kind }) => kind === "fails" || kind === "deadlock");
-    if (gap !== undefined && errors.length === 0 && !isOfFailure)
+    // The claim about deadlock also stands for the errors of steps.
+    const gap = result.gaps?.find(({ claims }) => (claims ? claims.includes("deadlock") : !isOfFailure));
+    if (gap !== undefined && errors.length === 0)
       return [outcome("no error of the spec", undefined, `it is undecided: ${gap.reason}`)];
     const isCovered = expectsOnlyProofs(model) || (model.bounds !== undefined && !isCutWithinBounds(result, model));
     const mayHideError = errors.length === 0 && isCutByMachine(result.cut) && !isCovered;

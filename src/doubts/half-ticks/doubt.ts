@@ -6,11 +6,11 @@ import type { Amendment, Doubt, Question, QuestionContext, VariantOptions } from
 import { type Gap, gapsOf } from "../../engine/remarks/gap.js";
 import { remarksOnTime } from "../../engine/remarks/time-scope.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
-import type { Model } from "../../steps/model.js";
+import { type Model, withDeadlockAllowed } from "../../steps/model.js";
 import { TICKS } from "../../steps/names/time.js";
 import { TICK } from "../../steps/time/tick.js";
 import { assumeWholeTicks } from "../../steps/time/time.js";
-import { listAskedClaims } from "../shared/claims.js";
+import { DEADLOCK, faultsOf, listAskedClaims } from "../shared/claims.js";
 import { Cover, type SearchSize, type Uncovered } from "./cover.js";
 import { IF_DISCRETE } from "./violation.js";
 
@@ -44,16 +44,21 @@ export function listDiscrete({ chosen, constraints }: Model): string[] {
 
 function askAboutTime(first: CheckResult, model: Model, { limits }: QuestionContext): readonly Question[] {
   const passed = listAskedClaims(first);
+  const stuck = first.claims.find(({ kind, status }) => kind === DEADLOCK && status === "fails");
   const isAsked = (claim: ClaimResult): boolean => {
     // More behaviours cannot break a `reachable`, but they can reach one that fails.
     if (claim.kind === "reachable") return claim.status === "fails";
+    // Beside a deadlock, the assertions still have to hold.
+    if (claim === stuck) return faultsOf(claim, first).length === 0;
     return passed.includes(claim.name) || (model.chosen?.bounds !== undefined && isUnrefutedInside(claim));
   };
   const claims = first.claims.filter(isAsked).map(({ name }) => name);
   const discrete = listDiscrete(model);
   if (claims.length === 0) return [];
   if (discrete.length > 0) return [known((result) => withinTicks(result, claims, discrete))];
-  const cover = new Cover(model, claims, { isConstrained: first.counts.outside > 0 });
+  const cover = new Cover(stuck ? withDeadlockAllowed(model) : model, claims, {
+    isConstrained: first.counts.outside > 0,
+  });
   if (cover.left.length === 0) return [known((result) => withCover(result, cover))];
   const { dependent } = cover;
   const answer: Question["answer"] = async (check) => {
@@ -138,7 +143,7 @@ function adviseOnCut(cut: Cut): string {
 function withGaps(result: CheckResult, gaps: readonly Gap[]): CheckResult {
   if (gaps.length === 0) return result;
   const claims = result.claims.map((claim): ClaimResult => {
-    const [gap] = gapsOf(claim.name, gaps);
+    const [gap] = claim.kind === DEADLOCK && claim.status === "fails" ? [] : gapsOf(claim.name, gaps);
     const { isUnrefutedInside, ...rest } = claim;
     return gap ? { ...rest, status: "undecided", within: [], reason: gap.reason } : claim;
   });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
+import { listUnmet } from "../../../src/check/expectations.js";
 import type { InternalOptions } from "../../../src/check/options.js";
 import { formatTimeScope } from "../../../src/engine/remarks/time-scope.js";
 import type { CheckResult } from "../../../src/engine/result.js";
@@ -98,6 +99,14 @@ it.each([
     expect((await compiled(text)).gaps?.[0]?.repair.split(".")[0]).toBe(advice);
   },
 );
+
+it("a model that expects a deadlock does not pass if half ticks break an assertion", async () => {
+  const text = `spec T  var t: time = now  var isDone: bool = false
+    action A { when not isDone  assert now <= t or now >= t + 1  isDone := true }\nmodel m { deadlock }`;
+  const result = await checked(text, { continue: true });
+  expect([result.status, result.claims[0]?.status]).toEqual(["fails", "fails"]);
+  expect(listUnmet(result, present(modelOf(text, "m").chosen))).toEqual([expect.stringContaining("half ticks do")]);
+});
 
 it("a constraint that only half ticks leave gives no plain holds", async () => {
   const text = `${HEAD}action A { when now > t and now < t + 1 and n < 5  n += 1 }
