@@ -108,6 +108,8 @@ describe("--memory", () => {
   });
 
   it("bounds what many workers take, who would need more", () => {
+    // Without stored bytecode the process is 14 MiB larger, which leaves the states almost nothing of this limit.
+    expect(everystep(["check", "specs/conformance/dij.steps", "--const", "N=2"]).stdout).toContain("states");
     const args = ["check", "specs/conformance/dij.steps", "--const", "N=4", "--memory", "128m", "--no-spill"];
     const { stdout, stderr, status } = everystep([...args, "--workers", "64"], { env: printPeak });
     expect(status).toBe(3);
