@@ -17,7 +17,8 @@ export async function checkQuickly(lab: Lab, model: Model, options: () => CheckO
   const large = cached(largeModels, lab, () => new Set());
   const name = model.chosen?.name;
   const { engine, seconds = SMALL.seconds } = options();
-  if (engine === undefined && !large.has(name)) {
+  // The limits of a small search would also end its search with half ticks.
+  if (engine === undefined && !large.has(name) && model.time === undefined) {
     const limits = { maxStates: SMALL.maxStates, seconds: Math.min(seconds, SMALL.seconds) };
     const result = await checkPlainly({ model }, { ...options(), ...limits, engine: "reference" });
     if (result.cut === undefined) return result;

@@ -5,6 +5,7 @@ import type { Source } from "../base/source.js";
 import { checkPlainly } from "../check/decide/plain-check.js";
 import { compareExpectations, unreducedOptions } from "../check/expectations.js";
 import type { CheckOptions } from "../check/options.js";
+import { isResumable } from "../check/outcome/unfinished.js";
 import { listRemarks, type Remark } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
 import type { Solver } from "../prove/solver/session.js";
@@ -291,7 +292,9 @@ async function checkModel(
   const more = unreducedOptions(result, chosen);
   const unreduced = more && (await checkPlainly({ model }, { ...limits(), ...more }));
   const violation = violationIn(result, chosen, secrets);
-  const isCut = result.cut !== undefined || (unreduced?.cut !== undefined && unreduced.cut.kind !== "max-states");
+  const lacksHalves = isResumable(result) && result.gaps?.some(({ code }) => code === "half ticks undecided");
+  const isCut =
+    result.cut !== undefined || lacksHalves || (unreduced?.cut !== undefined && unreduced.cut.kind !== "max-states");
   if (violation !== undefined || isCut) return { result, cause: violation, isCut };
   const failed = compareExpectations(result, chosen, unreduced).find(({ passed }) => !passed);
   // After the colon comes advice on how to change the model.

@@ -375,3 +375,18 @@ test.each([
 ])("a lab with %j as %j is refused", (from, to, code) => {
   expect(readLab(PARK.replace(from, to)).diagnostics.map((each) => each.code)).toEqual([code]);
 });
+
+test("an answer with time is wrong if it fails between ticks", async () => {
+  const timed = labOf(`spec Lab
+var start: time = now
+var bad: bool = false
+// @answer uses start
+def mayAct = now <= start
+action Act { when mayAct and now > start and not bad  bad := true }
+done when true
+invariant Safe: not bad
+model lab { holds Safe }
+`);
+  const statusOf = async (body: string) => (await grade(timed, `def mayAct = ${body}`)).status;
+  expect([await statusOf("now <= start"), await statusOf("now < start + 1")]).toEqual(["right", "wrong"]);
+});
