@@ -1,11 +1,10 @@
+import { check } from "../../src/agenda/check.js";
 import { CallError } from "../../src/base/call-error.js";
 import { present } from "../../src/base/present.js";
 import { CHECKS } from "../../src/check/decide/checks.js";
 import { decide } from "../../src/check/decide/decide.js";
-import type { Policy } from "../../src/check/decide/turns.js";
+import type { InternalOptions } from "../../src/check/options.js";
 import { type Combination, formatCombination } from "../../src/engine/language/combinations.js";
-import type { Outline } from "../../src/engine/outline.js";
-import type { CheckResult } from "../../src/engine/result.js";
 import { isSameDatum } from "../../src/report/plain-data.js";
 import type { SpecInput } from "../types.js";
 import { type Compilation, compileSpec, compileValues, diagnosticText, specError, stepperOf } from "./compile.js";
@@ -25,12 +24,7 @@ class WrongValues extends Error {
  * `compiled` is the translation with the values that the result is about, and has the warnings. `other` is present if
  * the traces are not those of the model that the page shows.
  */
-export async function decideSpec(
-  spec: SpecInput,
-  first: Compilation,
-  search: (model: Outline, seconds: number | undefined) => Promise<CheckResult>,
-  policy: Policy,
-) {
+export async function decideSpec(spec: SpecInput, first: Compilation, options: InternalOptions) {
   const translations = new WeakMap<Compilation, Compilation>();
   const keep = (compiled: Compilation): Compilation => {
     for (const each of [compiled, compiled.renewed?.compilation ?? compiled]) translations.set(each, compiled);
@@ -45,9 +39,11 @@ export async function decideSpec(
   };
   try {
     const { result, compilation } = await decide(keep(first), CHECKS, {
-      ...policy,
+      seconds: options.seconds,
+      signal: options.signal,
+      mayContinue: options.continue,
       compile,
-      run: (model, { seconds }) => search(model, seconds),
+      run: (model, { seconds }) => check(model, { ...options, seconds }),
     });
     const compiled = present(translations.get(compilation));
     const shownValues = result.combinations?.find(({ isShown }) => isShown)?.constants;

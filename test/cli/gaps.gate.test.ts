@@ -71,3 +71,21 @@ Next == UNCHANGED x
   const cwd = folderWith({ "Draw.tla": module, "Draw.cfg": "INIT Init NEXT Next" });
   expect(["check", "tlc"].map((command) => everystep([command, "Draw.tla"], { cwd }).status)).toEqual([3, 0]);
 });
+
+it("`check --strict` and `test --strict` obey the same `@accept`", () => {
+  const spec = (comment: string) =>
+    `spec S\nvar x: 0..1 = 0\naction Flip { x := 1 - x }\naction Never { when x > 1  x := 0 }\nmodel m {\n${comment}\n}`;
+  const module =
+    "---- MODULE M ----\nVARIABLE x\nNever == x = 2 /\\ x' = 0\nFlip == x' = x\nSpec == x = 0 /\\ [][Flip \\/ Never]_x\n====";
+  const config = (comment: string) => `SPECIFICATION Spec\n\\* @everystep states 1\n${comment}`;
+  const statusesWith = (name: string) => {
+    const comment = `@accept step never taken: ${name}`;
+    const cwd = folderWith({ "s.steps": spec(`// ${comment}`), "M.tla": module, "M.cfg": config(`\\* ${comment}`) });
+    const statusOf = (command: string, file: string) => everystep([command, file, "--strict"], { cwd }).status;
+    return ["s.steps", "M.cfg"].flatMap((file) => [statusOf("check", file), statusOf("test", file)]);
+  };
+  expect([statusesWith("Never"), statusesWith("Flip")]).toEqual([
+    [0, 0, 0, 0],
+    [1, 1, 1, 1],
+  ]);
+});

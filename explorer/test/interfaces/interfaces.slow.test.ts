@@ -1,0 +1,4 @@
+import { compareInterfaces } from "./compare.js";
+import { ROWS } from "./rows.js";
+
+compareInterfaces(ROWS);
