@@ -16,12 +16,17 @@ export function compareModel(result: CheckResult, tested: ChosenModel, unreduced
   return { failures: listUnmet({ ...result, claims }, tested, unreduced), undecided };
 }
 
-/** True if the result contradicts no expectation, but has gaps. No longer search would close them. */
+/** True if the result contradicts no expectation, but leaves some undecided. No longer search would decide them. */
 export function isOpenByGaps(result: CheckResult, tested: ChosenModel): boolean {
-  if (result.gaps === undefined || hasSurprise(result, tested)) return false;
+  // A constraint, a sample or the lack of an initial state leaves a claim undecided without a gap.
+  const hasEnded = result.status === "incomplete" && result.cut === undefined && tested.bounds === undefined;
+  if (!(hasEnded || result.gaps) || hasSurprise(result, tested)) return false;
   const outcomes = compareExpectations(result, tested);
-  const isOpen = (name: string): boolean =>
-    gapsOf(name, result.gaps).length > 0 && !result.claims.some((claim) => claim.name === name && isFound(claim));
+  const isOpen = (name: string): boolean => {
+    const parts = result.claims.filter((claim) => claim.name === name);
+    if (hasEnded && parts.some(({ status }) => status === "undecided")) return true;
+    return gapsOf(name, result.gaps).length > 0 && !parts.some(isFound);
+  };
   return tested.expectations.every(
     (each, at) => outcomes[at]?.passed || (!("count" in each) && isOpen("claim" in each ? each.claim : "deadlock")),
   );

@@ -66,8 +66,11 @@ function withoutMark(input: Input): Input {
   return { ...input, file: "plain.steps" };
 }
 
+/** An algorithm with a single label has no action of that name. */
+const stepOf = ({ text }: Input): string => (/--algorithm[^;]*; \{/.test(text) ? "Next" : "Step");
+
 function conform(input: Input): Answer {
-  writeFileSync(join(input.folder, "log"), '{"action": "Step", "state": {"on": true}}\n');
+  writeFileSync(join(input.folder, "log"), JSON.stringify({ action: stepOf(input), state: { on: true } }));
   return answerOf(command(input, "conform", "log"));
 }
 
@@ -128,25 +131,27 @@ function testProgram(input: Input): Promise<Answer> {
   const others = Object.entries(hints).flatMap(([name, hint]) => (input.text.includes(hint) ? name : []));
   const actions = {
     ...Object.fromEntries(others.map((name) => [name, () => {}])),
-    Step: (state: { on: boolean }) => void (state.on = !state.on),
+    [stepOf(input)](state: { on: boolean }) {
+      state.on = !state.on;
+    },
   };
   const driver = { start: () => ({ on: false }), actions, observe: (state: { on: boolean }) => ({ ...state }) };
   return library(async ({ testing }) => {
-    await testing.testProgram(join(input.folder, input.file), driver, { ...optionsOf(input), replay: ["Step"] });
+    await testing.testProgram(join(input.folder, input.file), driver, { ...optionsOf(input), replay: [stepOf(input)] });
     return { status: "holds" };
   });
 }
 
 const BY_HEADLINE: readonly (readonly [RegExp, Answer])[] = [
   [/^(Holds|Proved)/, "passes"],
-  [/^(Fails|False|Your invariant is false)/, "fails"],
+  [/^(Fails|False|Your invariant is false|The algorithm runs into an error)/, "fails"],
   [/^(Incomplete|Undecided|Not inductive|True.* but not inductive|Safe needs)/, "undecided"],
   [/^(No invariant to prove|The prover cannot take|The spec has)/, "refused"],
 ];
 
 async function page({ opened, file, text, files, env }: Input, isProof: boolean): Promise<Answer> {
   const { [file]: _, ...others } = files;
-  const data = "n.json" in files ? { files: [{ path: "n.json", text: files["n.json"] }] } : undefined;
+  const data = "n.json" in files ? { files: [{ path: "n.json", text: files["n.json"] }], strings: [] } : undefined;
   if (env !== undefined) return "–";
   const spec = { file, text: text.replace("// @answer\n", ""), files: others, model: undefined, constants: {}, data };
   const tab = await opened.open(new URL(await linkTo({ spec }, opened.address)).hash);

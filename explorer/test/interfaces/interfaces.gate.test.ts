@@ -27,8 +27,8 @@ describe("the table", () => {
     const deciding = { right: [], false: ["search", "proof"], search: ["search"], text: ["search", "proof", "runs"] };
     expect(answersOf(...deciding[kind])).not.toContain("passes");
     if (kind === "right") expect(answersOf("search", "proof", "runs")).not.toContain("fails");
-    const { check, checkFile, page } = ANSWERS.get(name) ?? {};
-    expect([checkFile, page === "–" ? check : page]).toEqual([check, check]);
+    const { check, test, checkFile, page } = ANSWERS.get(name) ?? {};
+    expect([test, checkFile, page === "–" ? check : page]).toEqual([check, check, check]);
   });
 });
 

@@ -221,7 +221,7 @@ export const ROWS: readonly Row[] = [
     name: "TLA+: no fair behaviour",
     kind: "search",
     cause: "src/check/temporal/assumed-fairness.ts",
-    files: tla(`${FLIPS} /\\ WF_on(on' = 7)\nSafe == <>(on /\\ ~on)`, "PROPERTY Safe"),
+    files: tla(`${withX("x' = x")} /\\ WF_x(x' = 7)\nSafe == <>(x = 1)`, "PROPERTY Safe"),
   },
   {
     name: "TLA+: a view that is not exact",
