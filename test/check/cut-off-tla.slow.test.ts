@@ -239,7 +239,7 @@ Next == /\\ a + b + c < 99 /\\ (a + b + c = 98 => Once)
     expect([status, lines]).toEqual(["holds", ['"late"']]);
   });
 
-  it("gives no verdict if a view hides a failure from a long search", async () => {
+  it("has no verdict yet if a view hides a failure, which the search without it then finds", async () => {
     const body = `VARIABLES a, b, hidden
 Init == a = 0 /\\ b = 0 /\\ hidden = 0
 Next == \\/ a < 400 /\\ a' = a + 1 /\\ UNCHANGED <<b, hidden>>
@@ -250,8 +250,8 @@ Low == hidden < 5`;
     const statuses: string[] = [];
     const onInterim = ({ status }: CheckResult) => statuses.push(status);
     const result = await checkThenWalk(tlaModel(body, "VIEW View INVARIANT Low"), { engine: "reference", onInterim });
-    expect([...statuses, result.status]).toEqual(["incomplete", "incomplete"]);
-    expect(result.gaps).toMatchObject([{ code: "view assumed" }]);
+    expect([...statuses, result.status]).toEqual(["incomplete", "fails"]);
+    expect(result.claims[1]?.trace?.states).toHaveLength(6);
   });
 
   it("does not come in a deep search of small states", async () => {
