@@ -17,6 +17,7 @@ describe("a limit of Everystep is no error of a TLA+ spec", () => {
     ["one that counts up", recursion("LET m == n + 1 IN IF m > 100000 THEN 1 ELSE 1 + F(m)", "F(x)")],
     ["a recursive function", "f[n \\in Nat] == IF n = 0 THEN x ELSE f[n - 1] Inv == f[100000] >= 0"],
     ["a large set", `Inv == ${HUGE}`],
+    ["a long sequence", "Inv == Len([n \\in 1..99999999 |-> x]) > 0"],
   ])("%s leaves its claim undecided", async (_, claim) => {
     const model = modelOf(`${COUNTER + claim} Small == x < 2`, "INVARIANT Inv Small");
     const result = await check(model, { continue: true });
@@ -39,6 +40,14 @@ describe("a limit of Everystep is no error of a TLA+ spec", () => {
     const result = await check(modelOf(body, "INVARIANT Zero Small"), { continue: true });
     expect([result.status, result.faults]).toEqual(["fails", []]);
     expect(statuses(result)).toEqual({ deadlock: "undecided", Zero: "fails", Small: "undecided" });
+  });
+
+  it.each([
+    ["1..99999999", "incomplete"],
+    ["Nat", "fails"],
+  ])("a step that stores a function of %s gives %s", async (domain, status) => {
+    const body = `VARIABLE x Init == x = <<>> Next == x' = <<[n \\in ${domain} |-> 0]>>`;
+    expect(await check(modelOf(body, ""))).toMatchObject({ status });
   });
 
   it("a simulation and a hunt name the limit", async () => {

@@ -241,7 +241,7 @@ export const ROWS: readonly Row[] = [
     name: "TLA+: a set beyond our limit",
     kind: "search",
     cause: "src/check/outcome/false-alarms.ts",
-    files: tla(`EXTENDS Naturals\n${FLIPS}\nSafe == on => {n \\in 1..9000000 : on} # {}`),
+    files: tla(`EXTENDS Naturals, Sequences\n${FLIPS}\nSafe == on => Len([n \\in 1..99999999 |-> on]) > 0`),
   },
   {
     name: "TLA+: an edited community module",

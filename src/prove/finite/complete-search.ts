@@ -96,8 +96,9 @@ export class CompleteSearch {
     const open = () => this.claims.filter((name) => !this.verdicts.has(name));
     const asWritten = async (claims: readonly string[]) => {
       let result = await search(model, claims);
-      for (const next of lazier)
-        if (result.faults.some(({ fault }) => isLimit(fault))) result = await search(next(), claims);
+      const isAtLimit = ({ faults, gaps = [] }: CheckResult): boolean =>
+        faults.some(({ fault }) => isLimit(fault)) || gaps.some(({ code }) => code === "limit");
+      for (const next of lazier) if (isAtLimit(result)) result = await search(next(), claims);
       return [result];
     };
     const forCases = deadline.renewed(CASES_FACTOR * budget.seconds);

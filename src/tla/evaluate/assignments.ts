@@ -2,7 +2,7 @@ import type { EvaluationFault } from "../../engine/transition-system.js";
 import type { Expr } from "../core.js";
 import { bodyOf, nativeNameOf, reachedFrom, setsOf } from "../expressions.js";
 import { NO_CHANGE, type Probe } from "../memo/index.js";
-import { brief, equal, isStorable, UNSET, type Value } from "../values/index.js";
+import { brief, equal, hasTooLargeDomain, isStorable, UNSET, type Value } from "../values/index.js";
 import type { Goal } from "./actions.js";
 import { truth, value } from "./compile.js";
 import {
@@ -11,6 +11,7 @@ import {
   deferred,
   failing,
   fault,
+  faultAtLimit,
   located,
   type Runtime,
   type Step,
@@ -176,6 +177,8 @@ function copy(indices: readonly number[], term: Term, context: Context, { state 
 
 /** Returns the error of an assignment whose value has an infinite part. */
 export function notStorable(run: Runtime, value: Value, assignment: Expr): EvaluationFault {
+  if (hasTooLargeDomain(run.heap, value))
+    return faultAtLimit("limit", assignment.span, `${brief(run.heap, value)} is too large to build`);
   const message = `a variable cannot hold ${brief(run.heap, value)}, which has an infinite part`;
   return fault("limit", assignment.span, message + adviceOn(assignment, run));
 }

@@ -1,6 +1,7 @@
 import { spendUnit } from "../../base/meter.js";
 import {
   apply,
+  brief,
   domainOf,
   elementsOf,
   expected,
@@ -9,6 +10,7 @@ import {
   fromString,
   functionFrom,
   type Heap,
+  hasTooLargeDomain,
   isExplicit,
   kindOf,
   MAX_SET_SIZE,
@@ -22,6 +24,8 @@ import {
 
 export function lengthOf(h: Heap, sequence: Value): number {
   const length = tupleLength(h, sequence);
+  if (length < 0 && hasTooLargeDomain(h, sequence))
+    throw new TooLargeValue(`${brief(h, sequence)} is too large to build`);
   if (length < 0) throw expected(h, "a sequence", sequence);
   return length;
 }
