@@ -102,7 +102,7 @@ export function formatVerdict(result: Decided<SimulationResult>, style: Style, s
   const ends = formatEndings(result);
   const runs = result.stopped === undefined || result.runs === 0 ? "" : ` --runs ${result.runs}`;
   const stop = { time: "The time limit ended the simulation.", interrupted: "The simulation was interrupted." };
-  const remarks = [...listUncheckedAlgorithms(result.pluscal), ...listHeadlineSentences(result, source)];
+  const remarks = [...listUncheckedAlgorithms(result.pluscal, true), ...listHeadlineSentences(result, source)];
   return [
     [verdict, ...remarks.map((each) => style.caution(each))].join(" "),
     ...formatReachedLines(result),

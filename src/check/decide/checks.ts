@@ -1,7 +1,8 @@
+import { present } from "../../base/present.js";
 import { isRequested } from "../../engine/cut.js";
-import { listRemarks } from "../../engine/remark.js";
+import { type Combination, formatCombination } from "../../engine/language/combinations.js";
 import { type Gap, gapsOf } from "../../engine/remarks/gap.js";
-import type { CheckResult, ClaimResult } from "../../engine/result.js";
+import type { CheckResult, ClaimResult, CombinationVerdict } from "../../engine/result.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { withTimeLimit } from "../clock.js";
 import { withRemarksOfOther } from "../outcome/carry-remarks.js";
@@ -21,9 +22,8 @@ export const CHECKS: Way<CheckResult> = {
   },
   values: {
     isOutOfTime: ({ cut }) => cut?.kind === "time",
-    countDoubts: (result) =>
-      listRemarks("finding", result).length + result.claims.filter(({ within }) => within.length > 0).length,
-    withVerdicts: (result, combinations) => ({ ...result, combinations }),
+    compareHolding,
+    withVerdicts,
   },
 };
 
@@ -51,4 +51,39 @@ function join(worse: CheckResult, other: CheckResult, { isRenewed, seconds }: Jo
   const open = other.cut !== undefined && worse.cut === undefined ? listUnrefuted(other) : [];
   const joined = withRemarksOfOther(worse, withTimeLimit(other, seconds), "algorithm");
   return withUnfinished(joined, "the check of the algorithm", open);
+}
+
+function compareHolding(one: CheckResult, other: CheckResult): number {
+  const theirs = countQualifiers(other);
+  const differences = countQualifiers(one).map((count, at) => present(theirs[at]) - count);
+  return differences.find((each) => each !== 0) ?? 0;
+}
+
+/** Counts what weakens a *holds*, the gravest kind first. No number of doubts outweighs a smaller scope. */
+function countQualifiers({ claims, remarks }: CheckResult): readonly number[] {
+  return [
+    claims.flatMap(({ within }) => within).length,
+    remarks.flatMap((each) => (each.code === "half ticks" ? each.claims : [])).length,
+    ...["doubt", "open", "caveat", "assumption"].map((level) => remarks.filter((each) => each.level === level).length),
+  ];
+}
+
+/** A claim holds only if it does for all values, also if the result is about the failure of another claim. */
+function withVerdicts(
+  result: CheckResult,
+  combinations: readonly CombinationVerdict[],
+  results: ReadonlyMap<Combination, CheckResult>,
+): CheckResult {
+  const others = combinations.filter(({ status }) => status !== "holds" && status !== "skipped");
+  const claims = result.claims.map((claim): ClaimResult => {
+    if (!isGranted(claim)) return claim;
+    const isSame = ({ kind, name }: ClaimResult): boolean => kind === claim.kind && name === claim.name;
+    const statuses = others.map(({ constants }) => results.get(constants)?.claims.find(isSame)?.status ?? "undecided");
+    const failing = others[statuses.indexOf("fails")];
+    const other = failing ?? others[statuses.findIndex((status) => !isGranted({ status }))];
+    if (other === undefined) return claim;
+    const reason = `it ${failing ? "fails" : "is not known to hold"} with ${formatCombination(other.constants)}`;
+    return { ...claim, status: "undecided", within: [], reason };
+  });
+  return { ...result, claims, combinations };
 }

@@ -82,7 +82,7 @@ export function refuseSeveral(
 async function visitValues<C extends Compiled<C>, R extends Result>(
   combinations: readonly Combination[],
   way: Way<R>,
-  { isOutOfTime, countDoubts, withVerdicts }: Values<R>,
+  { isOutOfTime, compareHolding, withVerdicts }: Values<R>,
   host: Host<C, R>,
 ): Promise<Decision<C, R>> {
   const decisions = new Map<Combination, Decision<C, R>>();
@@ -93,7 +93,7 @@ async function visitValues<C extends Compiled<C>, R extends Result>(
     decisions.set(values, decision);
     // A model can be large, so only one of those that hold stays.
     const holding = [...decisions].filter(([, { status }]) => status === "holds");
-    const [, lesser] = holding.toSorted(([, one], [, other]) => countDoubts(other.result) - countDoubts(one.result));
+    const [, lesser] = holding.toSorted(([, one], [, other]) => compareHolding(one.result, other.result));
     if (lesser !== undefined) decisions.delete(lesser[0]);
     const { status, result } = decision;
     return recall({ status, isOutOfTime: status === "incomplete" && isOutOfTime(result) });
@@ -107,7 +107,8 @@ async function visitValues<C extends Compiled<C>, R extends Result>(
     return { constants: values, status, ...(values === shown && { isShown: true as const }) } as const;
   });
   const gaps = way.statusOf(result) === "holds" ? listUnvisited(rows) : [];
-  return conclude(withVerdicts(way.withhold(result, gaps), verdicts), compilation, way);
+  const results = new Map([...decisions].map(([values, each]) => [values, each.result]));
+  return conclude(withVerdicts(way.withhold(result, gaps), verdicts, results), compilation, way);
 }
 
 function listUnvisited(rows: readonly Row<Outcome>[]): readonly Gap[] {

@@ -1,4 +1,5 @@
 import type { PlusCalUsed } from "../../base/pluscal.js";
+import type { Combination } from "../../engine/language/combinations.js";
 import type { Gap } from "../../engine/remarks/gap.js";
 import type { CombinationVerdict, Status } from "../../engine/result.js";
 import type { Fault } from "../../engine/transition-system.js";
@@ -39,7 +40,8 @@ export interface Joining {
 export interface Values<R> {
   /** True if more time could decide more. */
   isOutOfTime(result: R): boolean;
-  /** Counts what qualifies a verdict. Of results with one status, a decision has the one with the most. */
-  countDoubts(result: R): number;
-  withVerdicts(result: R, combinations: readonly CombinationVerdict[]): R;
+  /** Orders results that hold, the weakest first. A decision has that one, so it claims no more than all of them do. */
+  compareHolding(one: R, other: R): number;
+  /** @param results those of the combinations that do not hold, by their `constants` */
+  withVerdicts(result: R, combinations: readonly CombinationVerdict[], results: ReadonlyMap<Combination, R>): R;
 }

@@ -2,23 +2,28 @@ import type { PlusCalUsed } from "../../base/pluscal.js";
 import { joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
 
-export function listUncheckedAlgorithms(pluscal: readonly PlusCalUsed[] = []): string[] {
+/** @param isSampled true for random runs, which show of no version that it holds */
+export function listUncheckedAlgorithms(pluscal: readonly PlusCalUsed[] = [], isSampled = false): string[] {
   const unchecked = pluscal.filter(({ checked, verdicts }) => checked === "file" && verdicts === undefined);
   return [
-    ...formatBothVerdicts(pluscal.filter(({ verdicts }) => verdicts)),
+    ...formatBothVerdicts(
+      pluscal.filter(({ verdicts }) => verdicts),
+      isSampled,
+    ),
     ...unchecked.map(formatUncheckedAlgorithm),
   ];
 }
 
 export const VERDICTS = { holds: "holds", fails: "fails", incomplete: "is undecided" } as const;
 
-function formatBothVerdicts(used: readonly PlusCalUsed[]): string[] {
+function formatBothVerdicts(used: readonly PlusCalUsed[], isSampled: boolean): string[] {
   const { verdicts, checked } = used[0] ?? {};
   if (verdicts === undefined) return [];
   const { algorithm, file } = verdicts;
   const head = `The algorithm in ${joinWords(used.map((each) => sanitize(each.file)))}`;
-  if (algorithm !== file) return [`${head} ${VERDICTS[algorithm]}; its translation differs, and ${VERDICTS[file]}.`];
-  const both = { holds: "hold", fails: "fail", incomplete: "are undecided" }[file];
+  const words = isSampled ? { ...VERDICTS, holds: "passes these runs" } : VERDICTS;
+  if (algorithm !== file) return [`${head} ${words[algorithm]}; its translation differs, and ${words[file]}.`];
+  const both = { holds: isSampled ? "pass these runs" : "hold", fails: "fail", incomplete: "are undecided" }[file];
   const shown = file === "fails" && checked === "file" ? " The trace is that of the translation." : "";
   return [`${head} and its translation differ, and both ${both}.${shown}`];
 }

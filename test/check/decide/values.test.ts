@@ -2,7 +2,11 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
-import { check, compile, simulate } from "../../../src/index.js";
+import { decide } from "../../../src/check/decide/decide.js";
+import { SIMULATIONS } from "../../../src/check/decide/simulations.js";
+import { simulateWithHangs } from "../../../src/check/simulation/simulate-hangs.js";
+import type { Outline } from "../../../src/engine/outline.js";
+import { check, compile, formatReport, simulate } from "../../../src/index.js";
 import { compileTla, rewriteModule } from "../../../src/languages/tla/index.js";
 import { checkFile } from "../../../src/node/index.js";
 import { temporaryFolder } from "../../support/files.js";
@@ -47,6 +51,25 @@ describe("`checkFile` with several values", () => {
       "constraint Small: N != 2 or size(inside) < 2\ninvariant Few: size(inside) < 4\nmodel m with N in 1..3 {}",
     );
     expect([rows, report]).toEqual([["holds", "[holds]", "holds"], expect.stringContaining("Holds within Small")]);
+  });
+
+  it("shows that bound also if another value has many findings", async () => {
+    const body = "{ when size(inside) == 1 and size(inside) < N  inside := {} }";
+    const idle = ["A", "B", "C", "D"].map((name) => `action ${name} ${body}`).join("\n");
+    const { rows, report } = await verdictsOf(
+      `${idle}\nconstraint Small: size(inside) < 2\ninvariant Few: size(inside) < 4\nmodel m with N in 1..2 {}`,
+    );
+    expect([rows, report]).toEqual([["holds", "[holds]"], expect.stringContaining("Holds within Small")]);
+  });
+
+  it("lets a claim hold only if it holds for all values", async () => {
+    const spec = `invariant Small: size(inside) < 4\ninvariant Typed: size(inside) <= N\n${FEW}`;
+    const claimsWith = async (options: object, more = "") =>
+      (await verdictsOf(`${more}\n${spec}`, options)).result.claims.map(({ status, reason }) => reason ?? status);
+    expect(await claimsWith({ continue: true })).toEqual(["holds", "it fails with N = 4", "holds", "fails"]);
+    const unreached = await claimsWith({}, "reachable One: size(inside) == 1");
+    expect(unreached).not.toContain("holds");
+    expect(unreached).toContain("it is not known to hold with N = 4");
   });
 
   it("is undecided if a value is, or if it is stopped before one", async () => {
@@ -105,4 +128,19 @@ describe("a model by itself", () => {
       "fails",
     ]);
   });
+});
+
+it.each([
+  ["x := 3", "and its translation differ, and both pass these runs."],
+  ["x := 2", "fails; its translation differs, and passes these runs."],
+])("a simulation says of no version that it holds, with `%s` in the algorithm", async (edit, words) => {
+  const algorithm = "(* --algorithm A { variable x = 0; { set: x := 1 } } *)";
+  const module = `---- MODULE A ----\n${algorithm}\n\\* BEGIN TRANSLATION\n\\* END TRANSLATION\nSmall == x # 2\n====`;
+  const edited = present(rewriteModule(module).rewritten)
+    .module.replace(/ \(chksum.*/, "")
+    .replace("x := 1", edit);
+  const config = { name: "A.cfg", text: "SPECIFICATION Spec INVARIANT Small" };
+  const run = (model: Outline) => simulateWithHangs(model, { runs: 1, seed: 1 });
+  const { result, compilation } = await decide(compileTla(edited, { name: "A.tla", config }), SIMULATIONS, { run });
+  expect(formatReport(result, { source: compilation.source })).toContain(words);
 });
