@@ -1,5 +1,6 @@
 import type { Bounds } from "../base/bounds.js";
 import { present } from "../base/present.js";
+import { PAST_CONSTRAINTS } from "../check/further/budgets.js";
 import { HangSearch, hangClaims } from "../check/hangs/hang-search.js";
 import { isLimited } from "../check/options.js";
 import { undecidedResult } from "../check/undecided-result.js";
@@ -10,6 +11,7 @@ import { languageOf } from "../languages.js";
 import type { Agenda } from "./agenda.js";
 import { HANGS } from "./hang-task.js";
 import { cutOf } from "./hunt.js";
+import { Attempts } from "./renumbering/attempts.js";
 import type { Task, Turn } from "./task.js";
 
 /*
@@ -59,7 +61,8 @@ export class RisingLooks implements Task {
   /** A model with bounds passes on its rung. So this needs no `maySeekBugs`, and a limit that ends it is reported. */
   async lookPastRung(result: CheckResult, bounds: Bounds): Promise<CheckResult> {
     const { bounded, cut } = result;
-    if (bounded?.rung === undefined || cut || (await this.#lookPast(this.#within(bounds), result))) return result;
+    if (bounded?.rung === undefined || cut) return result;
+    if (await this.#lookPast(this.#within(bounds), result, true)) return result;
     const { options, clock } = this.agenda;
     return { ...result, cut: cutOf(options, clock), bounded: { ...bounded, rung: { ...bounded.rung, loops: [] } } };
   }
@@ -79,8 +82,13 @@ export class RisingLooks implements Task {
     return rungs.within(bounds, { base: model, watched: [], probed: [] }).model;
   }
 
-  /** Returns false if it was stopped before it had done its work. */
-  async #lookPast(model: Outline, { status, claims }: CheckResult): Promise<boolean> {
+  /**
+   * Returns false if it was stopped before it had done its work.
+   *
+   * @param needsGuides true if no variant has been searched for lassos
+   */
+  async #lookPast(model: Outline, result: CheckResult, needsGuides = false): Promise<boolean> {
+    const { status, claims } = result;
     if (status === "fails" && !this.agenda.options.continue) return true;
     const search = this.#start(model, (claim) => claims[claim + 1]?.status === "undecided");
     if (search === undefined) return true;
@@ -90,7 +98,23 @@ export class RisingLooks implements Task {
       await this.#look(search);
       await pace();
     }
-    return true;
+    if (!needsGuides || search.claims.length === 0) return true;
+    // The samples come first, because they cost less and give shorter traces.
+    if (this.#isWanted) await this.#seekGuides(model, result);
+    while (this.lassos.size > 0 && search.claims.length > 0 && this.#isWanted) await this.#look(search);
+    return search.claims.length === 0 || this.#isWanted;
+  }
+
+  /** Adds the lassos of the variant that renumbers what the constraints of a model limit. */
+  async #seekGuides(model: Outline, result: CheckResult): Promise<void> {
+    const attempts = new Attempts(model, { ...this.agenda.options, maySeekBugs: true }, this.agenda.clock);
+    const { budget, effort } = PAST_CONSTRAINTS.small;
+    const allowance = { budget: budget + result.counts.states, effort, continue: true };
+    const [trial] = attempts.trials;
+    if (trial?.make(effort) === undefined) return;
+    trial.last = await attempts.searchVariant(trial, result, allowance);
+    await attempts.seekExactLassos(trial, result, allowance);
+    for (const lasso of attempts.lassos) this.lassos.add(lasso);
   }
 
   get #isAllowed(): boolean {

@@ -36,6 +36,18 @@ it.each(["messages 1, numbers 3", "messages 1, numbers 1", "messages 1"])("`boun
   expect(unmet).toContainEqual(expect.stringContaining("expected `holds Served`, but it fails"));
 });
 
+it("a bound that has room for only one round shows it, as that constraint does", async () => {
+  const spec = `spec Starvation
+    var id: int = 0  var last: int = 0  var urgent: bool = false  var served: bool = false
+    action Request { when not urgent  urgent := true  id += 1 }
+    fair action Handle { when urgent  urgent := false  last := id }
+    fair action Job { when not urgent and not served  served := true }
+    property Served: eventually served
+  `;
+  const constrained = await check(modelOf(`${spec}constraint Few: id <= 1`), { maySeekBugs: true });
+  expect([constrained.status, (await test(spec, "numbers 1")).result.status]).toEqual(["fails", "fails"]);
+});
+
 it.each([
   ["fairness ends the loop", starving("strongly fair")],
   ["the loop only begins outside the bounds", starving("fair", "level == 9")],
