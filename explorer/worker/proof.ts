@@ -124,7 +124,7 @@ async function runOn<Options, R>(
   return forTla(tla)((model as TlaModel).spec.input, solver, options);
 }
 
-const SEVERAL_VALUES = "Prove it for every value, or choose one value in the menu below the verdict of the check.";
+const SEVERAL_VALUES = "Prove it for every value, or choose one value in the menu above the spec.";
 
 async function answer<R>(spec: SpecInput, run: (solver: Solver) => Promise<R>): Promise<ProverAnswer<R>> {
   const loaded = await loadSolver();

@@ -228,16 +228,7 @@ export class Session {
     const timer = setTimeout(showStart, LONG_CHECK_MS);
     const outcomes = await this.#runCheck(spec, seconds, result, isBounded);
     clearTimeout(timer);
-    if (outcomes === undefined) return;
-    const run = this.run.peek();
-    const other = run.kind === "done" && run.report.errors === undefined ? run.report.ofOther : undefined;
-    const isPlaying = this.isPlaying.peek();
-    if (other === undefined || spec !== this.spec.peek() || (isPlaying && this.path.peek().length > 1))
-      return this.#showResult(spec, outcomes).catch(this.reportError);
-    this.spec.value = { ...spec, ...other.shown };
-    const checking = this.check(seconds, other.result, isHintWanted);
-    this.isPlaying.value = isPlaying;
-    await checking;
+    if (outcomes !== undefined) await this.#showResult(spec, outcomes).catch(this.reportError);
   }
 
   /** Ends a game, and shows the verdict with its trace or run. A running check shows its result by itself. */
@@ -423,8 +414,17 @@ export class Session {
   }
 
   async #showResult(spec: SpecInput, outcomes: readonly Outcome[]): Promise<void> {
+    // The result may be about other values or the other version. A game with moves keeps its model until it ends.
+    const [run, isPlaying] = [this.run.peek(), this.isPlaying.peek()];
+    const other = run.kind === "done" && run.report.errors === undefined ? run.report.ofOther : undefined;
+    if (other !== undefined && spec === this.spec.peek() && !(isPlaying && this.path.peek().length > 1)) {
+      this.spec.value = { ...spec, ...other.shown };
+      const checking = this.check(undefined, other.result, this.#isHintWanted);
+      this.isPlaying.value = isPlaying;
+      return checking;
+    }
     const failure = outcomes.find(({ status, trace }) => status === "fails" && trace !== undefined);
-    if (this.isPlaying.peek()) return this.#showWinnableStart(spec, failure?.trace);
+    if (isPlaying) return this.#showWinnableStart(spec, failure?.trace);
     const isHidden = this.verdict.peek() === "hidden";
     const hint = this.#hintRun.peek();
     if (hint !== undefined && !isHidden && (this.#isHintWanted || failure === hint.outcome))
