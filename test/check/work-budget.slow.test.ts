@@ -28,6 +28,13 @@ describe("the budget of work", () => {
     expect(countsAfterDeadlock?.states).toBeLessThan(35);
   });
 
+  it("lets the search without a view reach a deep violation, if its states have an ordinary cost", async () => {
+    const body = `VARIABLES x, h Init == x = 0 /\\ h = 0 Next == x' = 1 - x /\\ h' \\in {2 * h, 2 * h + 1} View == x
+      Pairs == \\A i, j \\in 1..40 : (i * j + h) % 7 < 7 Low == h < 25000`;
+    const { claims } = await check(moduleOf(body, "INVARIANT Pairs Low VIEW View"));
+    expect(claims.find(({ name }) => name === "Low")?.status).toBe("fails");
+  });
+
   it("leaves a search with cheap states to its limit on states", async () => {
     const model = moduleOf("VARIABLE n Init == n = 0 Next == n' = n + 1", "");
     const { cut } = await checkClaims(model, { knownStates: 1, maxStates: 5000 });

@@ -5,10 +5,12 @@
 
 /**
  * A further search may do `growth` times the work of the first one, and the spare work, which takes a few seconds. The
- * units are those of base/meter.ts, or for `.steps` evaluated nodes.
+ * units are those of base/meter.ts, or for `.steps` evaluated nodes. Each further state adds `perState`, so a search
+ * whose states have an ordinary cost reaches its limit on states.
  */
 export const WORK = {
   growth: 32,
+  perState: 3000,
   spare: { tla: { generated: 30e6, reference: 30e6 }, steps: { generated: 4e9, reference: 50e6 } },
 };
 

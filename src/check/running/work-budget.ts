@@ -49,7 +49,7 @@ export class WorkBudget<S> {
     const cost = this.#measure(search);
     const spare = WORK.spare[languageOf(this.check.model).name][this.engineName];
     // The first look stands for the states that the check has already been able to search.
-    this.#left += last ? -cost * (position - last.position) : spare + WORK.growth * cost * position;
+    this.#left += last ? (WORK.perState - cost) * (position - last.position) : spare + WORK.growth * cost * position;
     const affordable = this.#left / cost;
     // If the cost keeps rising at its rate, it has at most doubled at the next look.
     const untilDoubled = last ? (position - last.position) / Math.max(0, Math.log2(cost / last.cost)) : 0;
