@@ -9,7 +9,7 @@ import type { Combination } from "../engine/language/combinations.js";
 import type { Language } from "../engine/language.js";
 import type { Outline } from "../engine/outline.js";
 import { type Remark, subjectOf } from "../engine/remark.js";
-import { gapsOfWarnings } from "../engine/remarks/gap.js";
+import { type Gap, gapOfLimit, gapsOfWarnings } from "../engine/remarks/gap.js";
 import { withCombinations } from "./combinations.js";
 import type { DataHost, SpecData } from "./core.js";
 import { defaultConfig, withOptionHints } from "./default-config.js";
@@ -146,7 +146,8 @@ function compileLoaded(
     refuseMixtures(machine);
     machine.effects.onPrint = options.onPrint;
     settleConstants(machine);
-    const assumption = checkAssumptions(machine);
+    const limits: Gap[] = [];
+    const assumption = checkAssumptions(machine, (fault) => limits.push(gapOfLimit(fault, source)));
     const classes = javaClassesOf(machine, options);
     if (assumption !== undefined) {
       const { error, span, isFalse } = assumption;
@@ -164,7 +165,7 @@ function compileLoaded(
       ...subscriptWarnings(machine),
       ...dataWarnings(spec, options.host),
     ];
-    const misreadings = [...gapsOfWarnings(warnings), ...spec.moduleGaps];
+    const misreadings = [...gapsOfWarnings(warnings), ...spec.moduleGaps, ...limits];
     const model = {
       ...modelOf(machine, classes),
       language,

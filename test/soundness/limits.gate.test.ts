@@ -29,6 +29,7 @@ describe("a limit of Everystep is no error of a TLA+ spec", () => {
     ["an endless recursion", ENDLESS],
     ["one without a guard", recursion("1 + F(n - 1)", "F(x + 1000000)")],
     ["one in a circle", recursion("IF n = 7 THEN 1 ELSE 1 + F((n + 1) % 5)", "F(x)")],
+    ["one that gets stuck near its end", recursion("IF n = 0 THEN 1 ELSE 1 + F((n + 1) \\div 2)", "F(x + 1000)")],
     ["one in its own guard", recursion("IF F(n + 1) = 0 THEN 0 ELSE 1", "F(x)")],
     ["an overflow", "Inv == 2147483647 + x > 0"],
   ])("but %s is one", async (_, claim) => {
@@ -48,6 +49,20 @@ describe("a limit of Everystep is no error of a TLA+ spec", () => {
   ])("a step that stores a function of %s gives %s", async (domain, status) => {
     const body = `VARIABLE x Init == x = <<>> Next == x' = <<[n \\in ${domain} |-> 0]>>`;
     expect(await check(modelOf(body, ""))).toMatchObject({ status });
+  });
+
+  it("a limit in one property keeps the violation of another", async () => {
+    const body = `${COUNTER} Large == []<>(x = 1 /\\ ${HUGE}) Never == <>(x = 2)`;
+    const result = await check(modelOf(body, "PROPERTY Large Never"));
+    expect([result.status, result.faults]).toEqual(["fails", []]);
+    expect(statuses(result)).toEqual({ deadlock: "holds", Large: "undecided", Never: "fails" });
+  });
+
+  it("a limit in an assumption lets no claim hold, and keeps the violations", async () => {
+    const body = `${COUNTER} ASSUME ${HUGE.replace("x + ", "")} Zero == x = 0 Small == x < 2`;
+    const small = await check(modelOf(body, "INVARIANT Small"));
+    expect(small).toMatchObject({ status: "incomplete", gaps: [{ code: "limit" }] });
+    expect((await check(modelOf(body, "INVARIANT Zero"))).status).toBe("fails");
   });
 
   it("a simulation and a hunt name the limit", async () => {

@@ -1,5 +1,5 @@
 import type { Outline } from "../../engine/outline.js";
-import { EDITED_OVERRIDE, type Gap, gapsOf } from "../../engine/remarks/gap.js";
+import { EDITED_OVERRIDE, type Gap, gapOfLimit, gapsOf } from "../../engine/remarks/gap.js";
 import type { CheckResult, ClaimResult, FaultResult } from "../../engine/result.js";
 import type { SimulationResult } from "../../engine/simulation-result.js";
 import type { Untraced } from "./untraced.js";
@@ -9,14 +9,14 @@ import type { Untraced } from "./untraced.js";
  * that may rest on an edited operator which TLC overrides. Each becomes a gap. `everystep tlc` keeps them, as TLC does.
  */
 
-const SMALLER = "Check the spec with smaller constants, which can miss a bug that needs larger ones.";
-
 /** Returns the gaps that keep some failures from being reported. */
 function gapsOfFailures({ claims, faults }: Untraced, model: Outline): readonly Gap[] {
   if (model.followsTlc) return [];
   const failed = [...claims.flatMap(({ status, name }) => (status === "fails" ? name : [])), ...faults.map(claimWith)];
   const edited = failed.flatMap((name) => gapsOf(name, model.misreadings)).filter(isOfOverride);
-  const limits = faults.filter(({ fault }) => fault.isAtLimit).map((fault) => gapOfLimit(fault, model));
+  const limits = faults
+    .filter(({ fault }) => fault.isAtLimit)
+    .map((each) => gapOfLimit(each.fault, model.source, claimWith(each)));
   return [...new Set(edited), ...limits];
 }
 
@@ -44,7 +44,7 @@ export function withGapsOfFailures(result: CheckResult, model: Outline): CheckRe
   const { postconditions, possible, rejection, ...kept } = withoutFalseAlarms(result, model);
   const gaps = [...new Map([...(result.gaps ?? []), ...added].map((gap) => [gap.reason, gap])).values()];
   if (listRealFailures(result, model)) return { ...result, claims: kept.claims, faults: kept.faults, gaps };
-  const reason = "the search stopped early";
+  const reason = "the search stopped early; `--continue` goes on";
   const claims = kept.claims.map(({ isLeftAtViolation, ...claim }) =>
     isLeftAtViolation ? { ...claim, reason } : claim,
   );
@@ -80,17 +80,9 @@ function withhold(claim: ClaimResult, all: readonly Gap[]): ClaimResult {
   };
 }
 
-function gapOfLimit(found: FaultResult, { source }: Outline): Gap {
-  const { message, span } = found.fault;
-  const place = `${source.locate(span).source.name}:${source.position(span.start).line}`;
-  const reason = `Everystep has reached a limit at ${place}: ${message.split("; ")[0]}`;
-  const claim = claimWith(found);
-  return { code: "limit", reason, repair: SMALLER, ...(claim !== undefined && { claims: [claim] }) };
-}
-
 /** Returns the claim in which an error is. Any other error can hide states from all claims. */
 function claimWith({ subject }: FaultResult): string | undefined {
-  return subject?.kind === "invariant" || subject?.kind === "step invariant" ? subject.name : undefined;
+  return subject && ["invariant", "step invariant", "property"].includes(subject.kind) ? subject.name : undefined;
 }
 
 function isOfOverride({ code }: Gap): boolean {

@@ -1,4 +1,6 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
+import type { Source } from "../../base/source.js";
+import type { Fault } from "../transition-system.js";
 
 /**
  * A reason why even a complete search does not decide a claim: the input was not read as it is written, or the search
@@ -26,6 +28,14 @@ export function gapsOfWarnings(warnings: readonly Diagnostic[]): readonly Gap[] 
     return { ...misreading, code, repair };
   });
   return [...new Map(gaps.map((gap) => [JSON.stringify(gap), gap])).values()];
+}
+
+/** Returns the gap for a fault with `isAtLimit`. Without `claim`, it concerns all claims. */
+export function gapOfLimit({ message, span }: Fault, source: Source, claim?: string): Gap {
+  const place = `${source.locate(span).source.name}:${source.position(span.start).line}`;
+  const reason = `Everystep has reached a limit at ${place}: ${message.split("; ")[0]}`;
+  const repair = "Check the spec with smaller constants, which can miss a bug that needs larger ones.";
+  return { code: "limit", reason, repair, ...(claim !== undefined && { claims: [claim] }) };
 }
 
 /** Returns the gaps that concern a claim. Without a claim, returns those that concern the whole check. */

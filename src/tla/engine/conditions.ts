@@ -13,8 +13,14 @@ import { neverTrue, prepareCounts } from "./possible.js";
 
 /* Conditions on constants: assumptions before the search, and postconditions after it. */
 
-/** Evaluates the assumptions in order. Returns the first one that is not true, with an error. */
-export function checkAssumptions(machine: Machine): { span: Span; error: Diagnostic; isFalse: boolean } | undefined {
+/**
+ * Evaluates the assumptions in order. Returns the first one that is not true, with an error. One that reaches a limit
+ * of Everystep may be true, so it goes to `onLimit` instead, except for `everystep tlc`.
+ */
+export function checkAssumptions(
+  machine: Machine,
+  onLimit?: (fault: Fault) => void,
+): { span: Span; error: Diagnostic; isFalse: boolean } | undefined {
   for (const each of machine.spec.postconditions) termAtMost(machine.evaluator, each, Level.constant, "POSTCONDITION");
   for (const each of machine.spec.possible) termAtMost(machine.evaluator, each, Level.action, "_POSSIBLE");
   prepareCounts(machine);
@@ -22,6 +28,10 @@ export function checkAssumptions(machine: Machine): { span: Span; error: Diagnos
     const found = refute(machine, assumption);
     if (found === undefined) continue;
     const { isFalse, fault } = found;
+    if (fault.isAtLimit && !machine.options.staysInConstraints) {
+      onLimit?.(fault);
+      continue;
+    }
     const error = isFalse ? errors.falseAssumption(assumption, fault) : errors.errorInAssumption(fault);
     return { span: assumption.expr.span, error, isFalse };
   }

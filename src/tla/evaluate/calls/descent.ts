@@ -18,8 +18,8 @@ import { type Code, deferred, fault, faultAtLimit, type Runtime } from "../conte
 /*
  * Tells an endless recursion, which is an error of the spec, from one that is only too deep for Everystep. While the
  * calls unwind, some of them measure the *distances* of their guards, such as |n - 0| for `IF n = 0`. A recursion
- * *approaches its end* if one distance has fallen all the way down. That holds of `F(n - 1)` from 20,000, but neither
- * of `F(n + 1)` nor of `F(n - 2)` from 5.
+ * *approaches its end* if one distance has never risen, and still falls in the deeper half of the calls. That holds of
+ * `F(n - 1)` from 20,000, but not of `F(n + 1)`, of `F(n - 2)` from 5, or of a binary search that is stuck at 1.
  */
 
 export interface Gauge {
@@ -81,7 +81,8 @@ export function blameForDepth(error: unknown, span: Span): unknown {
 
 function approachesEnd({ samples }: Descent): boolean {
   const hasFallen = (distances: readonly number[]): boolean =>
-    distances.every((each, at) => each >= (distances[at - 1] ?? 0)) && Number(distances[0]) < Number(distances.at(-1));
+    distances.every((each, at) => each >= (distances[at - 1] ?? 0)) &&
+    Number(distances[0]) < Number(distances[distances.length >> 1]);
   return [...samples.values()].some((calls) =>
     calls[0]?.some((_, guard) => hasFallen(calls.map((each) => Number(each[guard])).filter(Number.isFinite))),
   );
