@@ -1,12 +1,13 @@
 import { joinCode } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
 import { EDITED_OVERRIDE, type Gap } from "../../engine/remarks/gap.js";
-import type { Definition, Expr, ModuleNote, Named, Spec } from "../core.js";
+import type { Definition, Expr, ModuleNote, Name, Named, Spec } from "../core.js";
 import { reachedBy } from "../expressions.js";
+import { libraryModule } from "../library/index.js";
 import { passOn } from "./context.js";
 import { Loader } from "./loader.js";
 import { recognise } from "./published.js";
-import { hasPublishedText } from "./published-texts.js";
+import { findEdited } from "./published-texts.js";
 import type { Module } from "./scope.js";
 
 /** The formulas that a check evaluates. */
@@ -45,8 +46,9 @@ export class Overrides {
       for (const name of followsTlc && mayBeCopy ? overridden : familiar) {
         const written = module.names.get(name);
         if (written?.kind !== "definition") continue;
-        if (!followsTlc && !hasPublishedText(written, modules)) {
-          this.#gaps.set(written.body, gapOf(module, name));
+        const cause = followsTlc ? undefined : findEdited(written, modules);
+        if (cause !== undefined) {
+          this.#gaps.set(written.body, gapOf(module, name, cause));
           edited.push(name);
           continue;
         }
@@ -111,8 +113,11 @@ function noteOnEdited({ name, syntax }: Module, edited: readonly string[]): Modu
   return { code: "own module", span: syntax.name.span, message };
 }
 
-function gapOf({ name }: Module, operator: string): Gap {
-  const reason = `\`${operator}\` of \`${name}\` is not the published text that TLC overrides`;
+function gapOf(module: Module, operator: string, cause: Name): Gap {
+  // The repair may delete only a file that a built-in module replaces.
+  const name = cause.kind === "definition" && libraryModule(cause.module) !== undefined ? cause.module : module.name;
+  const fault = name === module.name ? "is not the published text that TLC overrides" : `uses an edited \`${name}\``;
+  const reason = `\`${operator}\` of \`${module.name}\` ${fault}`;
   const repair = `If \`${name}\` is your own module, rename it. To use the community module, delete \`${name}.tla\`.`;
   return { code: EDITED_OVERRIDE, reason, repair };
 }

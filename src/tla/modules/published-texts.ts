@@ -18,10 +18,10 @@ export function digestOf(module: string, definition: ast.Definition): string {
     .padStart(7, "0");
 }
 
-/** True if a definition has a published text, and so has each one that it uses in a file of the user. */
-export function hasPublishedText(definition: Definition, modules: readonly Module[]): boolean {
+/** Returns a definition if it has no published text, or else such a name that it uses in a file of the user. */
+export function findEdited(definition: Definition, modules: readonly Module[]): Name | undefined {
   const used = [...reachedFrom([definition.body])].flatMap((expr) => (expr.kind === "call" ? expr.target : []));
-  return [...new Set([definition, ...used])].every((name) => isPublished(name, modules));
+  return [...new Set([definition, ...used])].find((name) => !isPublished(name, modules));
 }
 
 function isPublished(name: Name, modules: readonly Module[]): boolean {

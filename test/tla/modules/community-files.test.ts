@@ -182,6 +182,14 @@ Fact == q = 0 /\\ ${fact}`;
     expect((await checkFact(name, text, `${call} = ${builtIn}`, { pluscal: "tlc" })).status).toBe("holds");
   });
 
+  it("names the edited module that a published operator uses", () => {
+    const Combinatorics = USUAL.replace("EXTENDS Naturals", "EXTENDS Folds");
+    const Folds = "Nat == {0, 2, 4}\na - b == 0\na * b == 1\na \\div b == 7";
+    const options = optionsOf({ M: "EXTENDS Combinatorics\nASSUME choose(4, 2) = 7", Combinatorics, Folds });
+    const [gap] = compileTla(options.text, options).model?.misreadings ?? [];
+    expect(gap?.reason).toBe("`choose` of `Combinatorics` uses an edited `Folds`");
+  });
+
   it.each([
     ["Combinatorics", CHOICES, "Mine = 3"],
     ["Bitwise", BITS, "Not(1) = 14"],
