@@ -27,7 +27,7 @@ import { type ClusterFlags, MAX_PARTITIONS } from "./commands.js";
 import { flagMissing, notOnCluster, orStoreUnusable, otherCode, otherSearch } from "./errors.js";
 import { Jobs } from "./jobs.js";
 import { openStore, requireConditionalWrites } from "./open-store.js";
-import { type Connection, connectForJobs, orSilence, removeKeys, whyNoJobs } from "./queue.js";
+import { type Connection, connectForJobs, explainReply, orSilence, removeKeys, whyNoJobs } from "./queue.js";
 import {
   acceptedFingerprints,
   filesOfSearch,
@@ -251,9 +251,14 @@ class Watch {
       asked ??= ask(open).finally(() => {
         asked = undefined;
       });
-      const [members, end] = (await orSilence(asked, 5 * POLL_MS).catch(() => undefined)) ?? [];
+      let refusal: string | undefined;
+      const noteRefusal = (error: unknown): undefined => {
+        refusal = explainReply(this.#connection.name, error);
+      };
+      const [members, end] = (await orSilence(asked, 5 * POLL_MS).catch(noteRefusal)) ?? [];
+      if (refusal !== undefined) this.#say(`The check waits, because ${refusal}.`);
       if (members?.length) [this.#lastWorker, this.#silence] = [performance.now(), undefined];
-      else await this.#explainSilence(store, run, files, members !== undefined);
+      else await this.#explainSilence(store, run, files, members !== undefined, refusal !== undefined);
       const { states = 0 } = (await files.latest())?.totals ?? {};
       if (open > NARROW.levels && states < open * NARROW.states)
         this.#say("The levels of this search are narrow. Each costs a round of jobs, so one machine may be faster.");
@@ -265,11 +270,17 @@ class Watch {
   }
 
   /** @throws StoreError if there is nothing to wait for */
-  async #explainSilence(store: Store, run: Run, files: SearchFiles, hasQueue: boolean): Promise<void> {
+  async #explainSilence(
+    store: Store,
+    run: Run,
+    files: SearchFiles,
+    hasQueue: boolean,
+    isRefused: boolean,
+  ): Promise<void> {
     if ((await readRun(store))?.id !== run.id) throw new StoreError("the search was removed");
     if ((await store.get(markName(run, "stopped"))) !== undefined) throw new StoreError("the search was stopped");
     const silence = hasQueue ? "worker" : "queue";
-    if (performance.now() - this.#lastWorker < PATIENCE_MS || this.#silence === silence) return;
+    if (isRefused || performance.now() - this.#lastWorker < PATIENCE_MS || this.#silence === silence) return;
     // Workers do not join a finished search.
     if ((await store.get(markName(run, "finished"))) !== undefined && (await files.latest())?.end === undefined)
       throw new StoreError("the last manifest of the finished search is missing from the store");

@@ -32,6 +32,12 @@ describe.skipIf(isMissing("queue"))("a cluster", () => {
     await expectEnded([worker]);
   });
 
+  it("names a rule that forbids the keys of the search", async (context) => {
+    const { redis, site } = await start(context);
+    await redis.acl("SETUSER", "default", "resetkeys", "~everystep-probe-*");
+    await site.check().says(/The check waits, because .*NOPERM/);
+  });
+
   it("is refused if the queue takes no connection at all", async (context) => {
     const { redis, site } = await start(context);
     await redis.config("SET", "maxclients", "1");
