@@ -2,7 +2,7 @@ import type { Outline } from "../../engine/outline.js";
 import { listRemarks, subjectOf } from "../../engine/remark.js";
 import { migrateResult, type StoredCheck } from "../../engine/remarks/migration.js";
 import type { CheckResult } from "../../engine/result.js";
-import { engineFactoryOf } from "../../languages.js";
+import { engineFactoryOf, languageOf } from "../../languages.js";
 import type { Checkpoint, CheckpointWriter, EarlierSearch } from "../../search/packed/checkpoint.js";
 import { specChecksum } from "../../search/packed/snapshot.js";
 import { type Clock, startClock } from "../clock.js";
@@ -43,6 +43,8 @@ export class SearchLog {
   /** True once a search is unfinished. The checkpoint then has to remain that of this search. */
   #isSuspended = false;
   #identity: string | undefined;
+  /** True if a search before the saved one is repeated. Its checkpoints replace the file, so that one starts again. */
+  #isRepeating = false;
 
   /** @throws the error of `options.from` if its results are those of another check */
   constructor(model: Outline, options: Request & Saving) {
@@ -55,7 +57,8 @@ export class SearchLog {
     if (from.head.log.check !== this.#identify()) throw from.foreign?.(reason) ?? from.damaged(reason);
     for (const { name, result: stored, standstill = "unknown", isFinal } of from.head.log.earlier) {
       const result = { ...migrateResult(stored as StoredCheck), standstill };
-      if (!trustsView(result)) this.#entries.set(name, { name, result, isFinal });
+      if (trustsView(result, model)) this.#isRepeating = true;
+      else this.#entries.set(name, { name, result, isFinal });
     }
   }
 
@@ -75,7 +78,7 @@ export class SearchLog {
   savingOf({ searchName = FIRST, isPreview }: Role): Saving {
     if (isPreview || this.#isSuspended) return {};
     const { keeper, from } = this.#options;
-    const isResumed = from !== undefined && searchName === (from.head.log?.running ?? FIRST);
+    const isResumed = from !== undefined && !this.#isRepeating && searchName === (from.head.log?.running ?? FIRST);
     return {
       keeper: keeper && this.#keeperOf(searchName, keeper, isResumed),
       from: isResumed ? withoutLog(from) : undefined,
@@ -139,9 +142,9 @@ export class SearchLog {
  * Under a view that is not exact, release 0.13.0 let claims hold, and 0.14.0 reported loops that only the view closes.
  * Such a search is repeated.
  */
-function trustsView(result: CheckResult): boolean {
+function trustsView(result: CheckResult, model: Outline): boolean {
   const hasOpenLoop = result.claims.some(({ trace }) => trace?.loop?.back && trace.loop.back.accesses === undefined);
-  if (hasOpenLoop && result.gaps?.some(({ code }) => code === "view assumed")) return true;
+  if (hasOpenLoop && languageOf(model).evaluating?.inexactView(model) !== undefined) return true;
   const view = listRemarks("finding", result).find((each) => each.code === "view assumed");
   if (view === undefined || !result.exact || result.gaps !== undefined) return false;
   return !result.claims.some(({ within }) => within.includes(subjectOf(view)));
