@@ -65,14 +65,23 @@ export async function compileTlaFile(
   };
   const config = withSamples(text, given, options.varying ?? []);
   const claims = (options.claims ?? []).filter((claim) => claim !== "deadlock");
-  const { constants = {}, pluscal = "auto", onPrint, isStored, each, isListing, simulationSeed: seed } = options;
+  const {
+    constants = {},
+    pluscal = "auto",
+    onPrint,
+    isStored,
+    each,
+    isListing,
+    varying,
+    simulationSeed: seed,
+  } = options;
   const mode = seed === undefined ? "bfs" : "simulate";
   const host = confinedHost(name, options);
   const others = { host, folders, findJavaClass: javaClassFinder(folders), onPrint, isStored, seed, mode } as const;
   const compilation = await compileModules(
     { name, text, config, constants, claims, pluscal, checksDeadlock: options.deadlock },
     findModule,
-    { ...others, each, isListing, listSiblings: () => readSiblings(name, config.name) },
+    { ...others, each, isListing, varying, listSiblings: () => readSiblings(name, config.name) },
     readText.observer,
   );
   const diagnostics = compilation.diagnostics.map((each) => {
@@ -103,7 +112,7 @@ async function compileModules(
     CompileTlaOptions,
     "host" | "data" | "folders" | "findJavaClass" | "listSiblings" | "onPrint" | "isStored" | "seed" | "mode"
   > &
-    Pick<SpecOptions, "each" | "isListing"> = {},
+    Pick<SpecOptions, "each" | "isListing" | "varying"> = {},
   observer?: () => void,
 ): Promise<FileCompilation<Outline>> {
   const { compileTla } = await loadTla();

@@ -49,7 +49,7 @@ export function withCombinations(
   if ("diagnostics" in combinations) return { ...blank(), ...combinations };
   if (options.isListing) return { ...blank(), combinations };
   let compiled = compile(constants);
-  for (const values of compiled.model ? [] : combinations) {
+  for (const values of compiled.model && !options.varying?.length ? [] : combinations) {
     compiled = compile({ ...constants, ...values });
     if (!compiled.isAssumptionFalse) break;
   }

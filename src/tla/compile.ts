@@ -57,6 +57,8 @@ export interface ListingOptions {
   readonly each?: Combination | undefined;
   /** True if a model with `combinations` needs only these. */
   readonly isListing?: boolean | undefined;
+  /** The constants that a proof varies. Its range includes the model's values, so the model gets the least ones. */
+  readonly varying?: readonly string[] | undefined;
 }
 
 export interface TlaCompilation {

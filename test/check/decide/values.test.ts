@@ -8,6 +8,8 @@ import { simulateWithHangs } from "../../../src/check/simulation/simulate-hangs.
 import type { Outline } from "../../../src/engine/outline.js";
 import { check, compile, formatReport, simulate } from "../../../src/index.js";
 import { compileTla, rewriteModule } from "../../../src/languages/tla/index.js";
+import { languageOf } from "../../../src/languages.js";
+import { compileAnyFile } from "../../../src/node/compile-file.js";
 import { checkFile } from "../../../src/node/index.js";
 import { temporaryFolder } from "../../support/files.js";
 
@@ -106,6 +108,14 @@ describe("a model by itself", () => {
     expect(combinations).toEqual([{ N: "2" }, { N: "3" }]);
     for (const run of [check, simulate])
       await expect(run(present(model))).rejects.toMatchObject({ diagnostic: { code: "E0769" } });
+  });
+
+  it("has the least value if a proof varies it, so that its range includes all", async () => {
+    const path = join(temporaryFolder(), "M.tla");
+    writeFileSync(path, text);
+    writeFileSync(path.replace(/tla$/, "cfg"), "SPECIFICATION Spec CONSTANT N = 2\n\\* @everystep with N in {2, 0}");
+    const model = present((await compileAnyFile(path, { varying: ["N"] })).model);
+    expect(languageOf(model).instance(model).given).toEqual({ N: "0" });
   });
 
   it("of a stored search with one of the values opens, and is undecided", async () => {
