@@ -1,6 +1,6 @@
 import type { Span } from "../../base/source.js";
 import { compute } from "../../typed/ir/arithmetic.js";
-import { ALL_INTS, type Expr, type ExprNode } from "../../typed/ir/ir.js";
+import { ALL_INTS, componentsOf, type Expr, type ExprNode, type Type } from "../../typed/ir/ir.js";
 import { arithmeticBounds } from "../../typed/values/infer-bounds.js";
 import { Refusal } from "./errors.js";
 import type { Floors } from "./floors.js";
@@ -112,7 +112,9 @@ export class Arithmetic {
 
   #order(at: Expr, operator: string, left: Instant, right: Instant): undefined {
     const side = isNow(left) ? (isNow(right) ? "none" : "left") : isNow(right) ? "right" : "neither";
-    this.#noteTie(at, at.kind === "compare" || at.kind === "equal" ? side : "opaque");
+    // Two sets can differ in an instant that each rounding merges with one of its neighbours.
+    const hasRule = at.kind === "compare" || (at.kind === "equal" && !hasSets(at.left.type));
+    this.#noteTie(at, hasRule ? side : "opaque");
     if (this.isForProof) return;
     const [stored, exact] = isExact(right) ? [left, right] : [right, left];
     if (!isExact(exact)) throw new Refusal("twoInstants", at);
@@ -147,7 +149,7 @@ export class Arithmetic {
   /** A definition, or the parts of a value, can have several uses. */
   #noteTie(expr: Expr, tie: Tie | "none"): void {
     const known = this.ties.get(expr) ?? tie;
-    const isOrder = expr.kind === "compare" || expr.kind === "equal";
+    const isOrder = (expr.kind === "compare" || expr.kind === "equal") && ![known, tie].includes("opaque");
     this.ties.set(expr, known === tie ? tie : isOrder ? "neither" : "opaque");
   }
 
@@ -156,6 +158,10 @@ export class Arithmetic {
     if (this.durations.has(expr) && this.durations.get(expr) !== side) this.countsTicks ??= expr.span;
     this.durations.set(expr, side);
   }
+}
+
+function hasSets(type: Type): boolean {
+  return type.kind === "set" || componentsOf(type).some(hasSets);
 }
 
 /** True for `now` plus a duration. */

@@ -42,7 +42,7 @@ function openTies(marked: Model): OpenTies | undefined {
     ...claim,
     predicate: resolved[at]?.predicate ?? claim.predicate,
   }));
-  const inBounds = new Ties(t);
+  const inBounds = new Ties(t, "any", "steps");
   const constraints = marked.constraints.map((each) => ({
     ...each,
     predicate: inBounds.resolve(each.predicate, true),
@@ -63,7 +63,7 @@ function openTies(marked: Model): OpenTies | undefined {
   };
   const { model: timed } = withTime(t.complete({ ...marked, claims, constraints }), undefined, urgency);
   if (timed === undefined) return undefined;
-  const inSteps = new Ties(new Builder(timed, t.span));
+  const inSteps = new Ties(new Builder(timed, t.span), "any", "steps");
   const model = inSteps.t.complete(inSteps.openSteps(timed));
   // Open ties restart a count in doubt, which moves its deadline.
   const readsDeadline = (expr?: Expr) =>

@@ -1,8 +1,9 @@
 import { present } from "../../base/present.js";
 import { componentsOf, type Expr, fieldTypesOf, type StatementNode, type Type, unwrapped } from "../../typed/ir/ir.js";
 import { allSteps } from "../../typed/ir/steps.js";
-import { allParts, childrenOf, statementsIn, unchecked } from "../../typed/ir/visit.js";
+import { childrenOf, hasPart, namesOfBinders, statementsIn, unchecked } from "../../typed/ir/visit.js";
 import { slotsWrittenIn } from "../../typed/program/program.js";
+import type { Builder } from "../memory/terms.js";
 import type { Model } from "../model.js";
 import type { Actor } from "./counters.js";
 import { hasInstants } from "./instants.js";
@@ -15,28 +16,48 @@ import { tieOf } from "./ties.js";
  * a comparison reads, or that step stores `now` plus a duration, which moves by whole ticks.
  */
 
-const CHOICES: readonly Expr["kind"][] = ["or", "implies", "iff", "if", "quantifier", "let", "match"];
+/** With only these, a single read of the state is one fixed instant. `min(range(due))` can move to another one. */
+const FIXED: readonly Expr["kind"][] = [
+  ...(["variable", "binding", "apply", "field", "element", "require", "check", "call", "tuple", "variant"] as const),
+  ...(["arithmetic", "negate", "compare", "equal", "not", "and"] as const),
+];
 
 /** `original` has the stores as they are written. */
 export function isSteady(guard: Expr, actor: Actor, original: Model): boolean {
   if (guard.kind === "and") return childrenOf(guard).every((each) => isSteady(each, actor, original));
-  const parts = allParts(guard, actor.t.definitions);
+  const parts = evaluatedParts(guard, actor.t);
   const ties = parts.filter(tieOf);
   const reads = parts.flatMap((part) => (part.kind === "variable" && part.slot !== NOW_SLOT ? part : []));
   const ofInstance = parts.flatMap((part) => (isOwnLocal(part, actor) ? childrenOf(part) : []));
   const others = allSteps(original).filter((step) => actor.binders.length > 0 || !isOwnStep(step, actor, original));
   const written = others.flatMap(({ body }) => slotsWrittenIn(body, original));
-  if (ties.length === 0 || reads.every((read) => ofInstance.includes(read) || !written.includes(read.slot)))
-    return true;
+  if (ties.length === 0) return true;
+  if (parts.some(({ kind }) => kind === "at" || kind === "recursiveCall")) return false;
+  if (reads.every((read) => ofInstance.includes(read) || !written.includes(read.slot))) return true;
   const [only] = reads;
-  const isWhole = ({ kind, type }: Expr) => kind === "binding" && componentsOf(type).length > 0 && hasInstants(type);
-  const mayChoose = parts.some((part) => CHOICES.includes(part.kind) || isWhole(part));
+  const mayChoose = parts.some((part) => !isFixed(part, actor));
   if (only === undefined || reads.length > 1 || ties.length > 1 || mayChoose) return false;
   const stores = others.flatMap(({ body }) => statementsIn(body)).filter((each) => each.kind === "assign");
   return (
     original.variables[only.slot]?.role.kind !== "channel" &&
     stores.every((store) => store.slot !== only.slot || storesOnlyNow(store, original))
   );
+}
+
+/** Unlike `allParts`, this lists a definition once for each call. */
+function evaluatedParts(expr: Expr, t: Builder): readonly Expr[] {
+  const called = expr.kind === "call" ? [present(t.definitions[expr.definition]).body] : [];
+  return [expr, ...[...childrenOf(expr), ...called].flatMap((part) => evaluatedParts(part, t))];
+}
+
+function isFixed(part: Expr, { t, binders }: Actor): boolean {
+  const isOfInstance = (each: Expr): boolean =>
+    each.kind === "binding" && namesOfBinders(binders).some(({ number }) => number === each.binding.number);
+  const mayChange = (each: Expr) => each.kind === "variable" || (each.kind === "binding" && !isOfInstance(each));
+  if (!hasPart(part, t.definitions, mayChange)) return true;
+  // A definition can use several parts of its argument.
+  if (part.kind === "binding") return componentsOf(unwrapped(part.type)).length === 0;
+  return FIXED.includes(part.kind) || (part.kind === "builtin" && ["least", "greatest"].includes(part.name));
 }
 
 function isOwnStep(step: object, { stepper }: Actor, { actions, processes }: Model): boolean {

@@ -1,8 +1,10 @@
 import { present } from "../../base/present.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
+import { programOf } from "../../typed/interpreter/semantics/program.js";
 import type { Binder, Block, Comparison, Expr, ExprNode, Statement } from "../../typed/ir/ir.js";
 import { withBodies } from "../../typed/ir/steps.js";
 import { hasPart, withChildren, withParts } from "../../typed/ir/visit.js";
+import { isTotal } from "../../typed/symmetry/totality.js";
 import type { Builder } from "../memory/terms.js";
 import type { Model } from "../model.js";
 
@@ -47,9 +49,14 @@ export class Ties {
   /** How many changed comparisons one outcome can need at once. 2 stands for any greater number too. */
   changes = 0;
 
+  /** The number of enclosing operands whose value in doubt does not decide the whole condition. */
+  #undecisive = 0;
+
+  /** @param errorsOf if present, a result also evaluates each operand that a tie would skip, and that can fail */
   constructor(
     readonly t: Builder,
     readonly phase: Phase = "any",
+    readonly errorsOf?: "steps" | "claims",
   ) {}
 
   isTimed(expr: Expr): boolean {
@@ -64,6 +71,29 @@ export class Ties {
   resolve(expr: Expr, inDoubt: boolean | undefined): Expr {
     if (!this.isTimed(expr)) return expr;
     const { t } = this;
+    const resolved = this.#resolveParts(expr, inDoubt);
+    if (inDoubt === undefined || !this.#maySkipError(expr, inDoubt)) return resolved;
+    // With the opposite rule, no tie skips that operand. Its value decides only if `resolved` has it too.
+    const opposite = new Ties(t, this.phase, "steps");
+    const sure = opposite.resolve(t.renamed(expr), !inDoubt);
+    // The written condition has the error in whole ticks if some rounding keeps the operands before it.
+    if (this.errorsOf === "claims") this.changes += opposite.changes;
+    else if (!resolveClaim(inDoubt ? expr : t.not(expr), t).isExact) this.changes += 1;
+    return t.join(inDoubt ? "or" : "and", sure, resolved);
+  }
+
+  #maySkipError(expr: Expr, inDoubt: boolean): boolean {
+    // A tie that makes a claim false hides nothing.
+    if (this.errorsOf === undefined || (this.errorsOf === "claims" && this.#undecisive === 0)) return false;
+    const maySkip = (first: Expr, later: Expr): boolean =>
+      this.isTimed(first) && !isTotal(later, programOf(this.t.model));
+    if (expr.kind === "quantifier") return (expr.quantifier === "exists") === inDoubt && maySkip(expr, expr.body);
+    const isConnective = expr.kind === "and" || expr.kind === "or" || expr.kind === "implies";
+    return isConnective && (expr.kind !== "and") === inDoubt && maySkip(expr.left, expr.right);
+  }
+
+  #resolveParts(expr: Expr, inDoubt: boolean | undefined): Expr {
+    const { t } = this;
     const exact = (part: Expr): Expr => this.resolve(part, undefined);
     const alike = (part: Expr): Expr => this.resolve(part, inDoubt);
     const opposite = (part: Expr): Expr => this.resolve(part, inDoubt === undefined ? undefined : !inDoubt);
@@ -75,9 +105,9 @@ export class Ties {
       case "or":
       case "implies": {
         const before = this.changes;
-        const left = expr.kind === "implies" ? opposite(expr.left) : alike(expr.left);
-        const afterLeft = this.changes;
         const needsBoth = (expr.kind === "and") === inDoubt;
+        const left = this.#within(needsBoth, () => (expr.kind === "implies" ? opposite : alike)(expr.left));
+        const afterLeft = this.changes;
         if (!needsBoth) this.changes = before;
         const right = alike(expr.right);
         this.changes = Math.max(this.changes, afterLeft);
@@ -86,12 +116,15 @@ export class Ties {
       case "quantifier": {
         const before = this.changes;
         const isUniversal = expr.quantifier === "forall";
-        const resolved = withChildren(expr, (part) => (isUniversal && part !== expr.body ? opposite : alike)(part));
-        if (isUniversal === inDoubt && this.changes > before) this.changes += 1;
+        const needsAll = isUniversal === inDoubt;
+        const resolved = withChildren(expr, (part) =>
+          part === expr.body ? this.#within(needsAll, () => alike(part)) : (isUniversal ? opposite : alike)(part),
+        );
+        if (needsAll && this.changes > before) this.changes += 1;
         return resolved;
       }
       case "filter":
-        return withChildren(expr, alike);
+        return this.#within(true, () => withChildren(expr, alike));
       case "let":
         return { ...expr, value: exact(expr.value), body: alike(expr.body) };
       case "match":
@@ -112,6 +145,13 @@ export class Ties {
       default:
         return withChildren(expr, exact);
     }
+  }
+
+  #within(isUndecisive: boolean, resolve: () => Expr): Expr {
+    this.#undecisive += Number(isUndecisive);
+    const resolved = resolve();
+    this.#undecisive -= Number(isUndecisive);
+    return resolved;
   }
 
   #isExact(expr: Expr): boolean {
@@ -176,7 +216,7 @@ export class Ties {
  */
 export function resolveClaim(claim: Expr, t: Builder): { readonly predicate: Expr; readonly isExact: boolean } {
   const attempts = (["any", "last", "first"] as const).flatMap((phase) => {
-    const ties = new Ties(t, phase);
+    const ties = new Ties(t, phase, "claims");
     const predicate = unlessThrown([Unresolvable], () => ties.resolve(claim, false));
     return predicate ? { predicate, changes: ties.changes, isExact: ties.changes <= (phase === "any" ? 1 : 0) } : [];
   });

@@ -28,7 +28,33 @@ describe("a spec is closed", () => {
     ["action A within 1 { when now >= t  n := 1 }  action B { t := u }", false],
     ["action A within 1 { when now >= t or now >= u  n := 1 }  action B { t := now + 2 }", false],
     ["action A within 1 { when now >= t + n  t := now }  action B { n := 1 }", false],
+    ["process P { p: skip }  action A within 1 { when P at p or now >= t  n := 1 }", false],
+    // Only instants between ticks reach the error.
+    ["action A { when now <= t or now >= t + 1 or 1 div n > 0 }", false],
+    ["action A { when not (now > t and now < t + 1 and 1 div n > 0) }", false],
+    ["action A { when now >= t or now >= u or 1 div n > 0 }", true],
+    ["action A { when now <= t or now >= t + 1 or n > 0 }", true],
+    ["var v: time? = none  action A { when now >= t or v != none and now >= v  v := now }", true],
   ])("%s: %s", (steps, isClosed) => {
+    expect(opened(steps)?.closed !== undefined).toBe(isClosed);
+  });
+
+  it.each([
+    ["now >= due[i].at + max(i, 2)", true],
+    ["now >= max(due[i].at, now - 2)", true],
+    ["isPast(due[i].at)", true],
+    ["now >= min(due[j].at for j in 1..2)", false],
+    ["now >= min(r.at for r in range(due))", false],
+    ["now >= min(timer(1).at, timer(2).at)", false],
+    ["now >= timer(i).at + timer(i).extra", false],
+    ["now >= endOf(due[i])", false],
+    ["now >= firstOf(due)", false],
+  ])("if other steps store only `now`, and a bounded one waits for %s: %s", (guard, isClosed) => {
+    const steps = `type Timer = {at: time, extra: 0..1}  var due: 1..2 -> Timer = [_: {at: now, extra: 0}]
+      def isPast(x) = now >= x  def timer(j) = due[j]
+      def endOf(x: Timer) = x.at + x.extra  def firstOf(f: 1..2 -> Timer) = min(f[1].at, f[2].at)
+      action Set(i in 1..2) { due[i].at := now + 1 }  action Extend(i in 1..2) { due[i].extra := 1 }
+      action A(i in 1..2) within 1 { when ${guard}  n := 1 }`;
     expect(opened(steps)?.closed !== undefined).toBe(isClosed);
   });
 
@@ -43,6 +69,11 @@ describe("a spec is closed", () => {
     ["exists i in 0..1: now == t + i", false],
     ["size({i in 0..1: now < t + i or now > u}) <= 1", false],
     ["min(now - t, 3) <= 3", false],
+    ["{t, now - 1, now} == {now - 1, now}", false],
+    ["now > t and now < t + 1 and 1 div n > 0 or n == 0", false],
+    ["now <= t or now < t + 1 and 1 div n > 0 or n == 0", false],
+    ["now < t and 1 div n > 0 or n == 0", true],
+    ["forall i in 0..1: n == 0 => now > t and now < u and 1 div i > 0", true],
     ["enabled A or now <= u", false],
     ["deadline of A != none or now <= u", false],
   ])("for the invariant %s: %s", (claim, isClosed) => {
