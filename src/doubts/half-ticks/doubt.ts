@@ -74,7 +74,7 @@ function askAboutTime(first: CheckResult, model: Model, { limits }: QuestionCont
     {
       name: "half ticks",
       decides: "by search",
-      doubt: { search: "the search with half ticks", claims },
+      doubt: { search: "a further search between ticks", claims },
       answer,
       leaveOpen,
     },
@@ -117,7 +117,10 @@ function withinTicks(result: CheckResult, claims: readonly string[], named: read
 }
 
 function withCover(result: CheckResult, { continuous, halved, violations, uncovered }: Cover): CheckResult {
-  const gaps = [...violations.map(({ gap }) => gap), ...(uncovered ? [gapOf(uncovered)] : [])];
+  // The advice on a violation comes first, and a report shows equal advice once.
+  const [first] = violations;
+  const open = uncovered ? [{ ...gapOf(uncovered), ...(first && { repair: first.gap.repair }) }] : [];
+  const gaps = [...violations.map(({ gap }) => gap), ...open];
   const unbroken = halved.filter((name) => gapsOf(name, gaps).length === 0);
   const remarks = [...violations.map(({ remark }) => remark), ...remarksOnTime({ continuous, halved: unbroken })];
   return withRemarks(withGaps(result, gaps), remarks);

@@ -186,7 +186,8 @@ function formatStatus(result: CheckResult, style: Style, { isExpected, isBrief }
 
 /** Returns the words that follow the list of undecided claims. */
 function formatGaps({ gaps = [] }: CheckResult): string {
-  return gaps.length === 0 ? "" : `, because ${gaps.map(({ reason }) => sanitize(reason)).join(", and ")}`;
+  const reasons = new Set(gaps.map(({ reason }) => sanitize(reason)));
+  return reasons.size === 0 ? "" : `, because ${[...reasons].join(", and ")}`;
 }
 
 /** `Fails: Served. True, but not inductive: Mutex.` */

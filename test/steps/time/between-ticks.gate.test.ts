@@ -35,6 +35,49 @@ describe("a violation between ticks leaves its claim undecided", () => {
     expect([result.status, premiseOf(result)]).toEqual(["incomplete", "with ticks of 1/3 of the length"]);
   });
 
+  it.each([
+    "now > u or 1 div (1 - n) > 0",
+    "now <= u => 1 div (1 - n) > 0",
+    "not (now <= u and 1 div (1 - n) > 0)",
+    "if now > u then true else 1 div (1 - n) > 0",
+    "exists i in 0..1: 1 div (1 - n * i) > 0 and now > u",
+  ])("if a tie skips the error in `%s`", async (guard) => {
+    const result = await compiled(`${HEAD}action A { when now > t and now < t + 1  u := now  n := 1 }
+      action B { when n == 0 or now <= u  when ${guard} }`);
+    expect([result.status, premiseOf(result)]).toEqual(["incomplete", "with ticks of half the length"]);
+  });
+
+  it.each([
+    "invariant I: now > t and now < t + 1 and 1 div n > 0 or n == 0",
+    "invariant I: (now <= t or now >= t + 1 or 1 div n > 0) => n == 0",
+    "action A { assert now > t and now < t + 1 and 1 div n > 0 or n == 0 }",
+    "constraint C: now <= t or now >= t + 1 or 1 div n > 0  invariant I: n == 0",
+    "action A { when now <= t + 1  u := now }  action B { when now == t + 1  assert {u, now - 1, now} == {now - 1, now} }",
+  ])("in `%s`", async (rest) => {
+    expect((await compiled(HEAD + rest)).status).toBe("incomplete");
+  });
+
+  it("and the report gives each reason and each advice once", async () => {
+    const result = await compiled(`${squeezed(2)}step invariant S: n' < 2  property P: always n < 9
+      action C { when now > t + 2 and now < t + 3  n := 10 }`);
+    const gaps = present(result.gaps);
+    expect([gaps.length > 1, new Set(gaps.map(({ repair }) => repair)).size]).toEqual([true, 1]);
+    expect(
+      formatReport(result)
+        .match(/^Incomplete.*/m)?.[0]
+        .match(/half ticks do/g),
+    ).toHaveLength(1);
+  });
+
+  it("if the earliest of two timers moves by a fraction of a tick, which restarts a count", async () => {
+    const result = await compiled(`${HEAD}var due: 1..2 -> time = [1: now, 2: now + 9]
+      action Arm { when n == 0 and now <= t + 1  due[2] := now + 1  n := 1 }
+      action Cancel { when n == 1 and now == t + 1  due[1] := now + 9  n := 2 }
+      action Fire within 2 { when n < 3 and now >= min(range(due))  n := 3 }
+      action Look { when n == 2 and now == t + 3  assert now <= due[2] + 1 }`);
+    expect([result.status, premiseOf(result)]).toEqual(["incomplete", "with ticks of half the length"]);
+  });
+
   it.each(["debounce", "handover"])("in the design %s", async (name) => {
     const statusOf = async (model: string) => (await check(modelOf(design(name), model), { workers: 1 })).status;
     expect([await statusOf("right"), await statusOf("between")]).toEqual(["holds", "incomplete"]);
