@@ -47,11 +47,23 @@ describe.skipIf(chromium === undefined)("the proof tab for TLA+", () => {
     await expectText(page, ".verdict p").toMatch(/behaviour of Spec\. Assumed: Procs is finite/);
   });
 
+  it("takes the least of several values into a proof for every value", async () => {
+    const text =
+      "---- MODULE S ----\nEXTENDS Naturals\nCONSTANT N\nVARIABLE x\nSpec == x = N /\\ [][x' = x]_x\nSome == x > 0\n====";
+    const files = { "S.cfg": "SPECIFICATION Spec CONSTANT N = 2 INVARIANT Some\n\\* @everystep with N in 0..2" };
+    const page = await opened.open(linkTo({ file: "S.tla", text, files }));
+    await expectVerdict(page).toContain("That is with N = 0");
+    await page.keyboard.press("i");
+    await expectText(page, ".proof .verdict").toContain("several values");
+    await page.locator(".proof-bar").getByRole("checkbox").check();
+    await expectVerdict(page).toMatch(/^False/);
+  });
+
   it.each([
     ["x' = 1", "x' = 2", "False: the translation violates Small", "the TLA+ in A.tla"],
-    ["x' = 1", "x' = 3", "Only the translation is proved: Small", "the TLA+ in A.tla"],
+    ["x' = 1", "x' = 3", "Proved: Small", "both"],
     ["x := 1", "x := 2", "False: the algorithm violates Small", "the algorithm in A.tla"],
-    ["x := 1", "await x = 1; x := 1", "Only the algorithm is proved: Small", "the algorithm in A.tla"],
+    ["x := 1", "await x = 1; x := 1", "Proved: Small", "both"],
   ])("names its version if `%s` becomes `%s`", async (old, edited, verdict, version) => {
     const translated = rewriteModule(pair).rewritten?.module.replace(/ \(chksum.*/, "");
     const files = { "A.cfg": "SPECIFICATION Spec INVARIANT Small" };
@@ -61,6 +73,8 @@ describe.skipIf(chromium === undefined)("the proof tab for TLA+", () => {
     await expectVerdict(page).toContain("its translation differ");
     await page.keyboard.press("i");
     await expectVerdict(page).toBe(verdict);
-    await expectText(page, ".verdict p").toContain(`The table is about ${version}`);
+    await expectText(page, ".verdict p").toContain(
+      version === "both" ? "both are proved" : `The table is about ${version}`,
+    );
   });
 });

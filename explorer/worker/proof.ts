@@ -22,7 +22,7 @@ import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import type { Context } from "./calls.js";
 import type { SpecError } from "./check.js";
-import { type Compilation, compileSpec, specError } from "./compile.js";
+import { type Compilation, compileSpec, compileValues, specError } from "./compile.js";
 import type { NoSolver } from "./no-solver.js";
 import { proofInputOf } from "./proof-input.js";
 import { type Download, loadSolver } from "./solver.js";
@@ -81,7 +81,7 @@ async function decideProof<R extends Result>(
   { every = [] }: Pick<ProverOptions, "every">,
   run: (model: Outline, isShown: boolean, conclude: Visit<Compilation, R>["conclude"]) => Promise<R>,
 ): Promise<Decided<R>> {
-  const compiled = await compileOrRefuse({ ...spec, isRenewed: false });
+  const compiled = await compileForProof({ ...spec, isRenewed: false });
   const showsAlgorithm = spec.isRenewed === true;
   const join = (worse: R, other: R, { isRenewed }: Joining): R => {
     if (isRenewed === showsAlgorithm) return worse;
@@ -98,6 +98,17 @@ async function decideProof<R extends Result>(
     },
   );
   return result;
+}
+
+/** The range of a proof for every value includes that of its model. So of several values, the model gets the least. */
+async function compileForProof(spec: SpecInput): Promise<Compilation> {
+  const shown = await compileOrRefuse(spec);
+  const { combinations = [] } = shown;
+  for (const values of combinations) {
+    const least = await compileValues(spec, values);
+    if (least.model !== undefined) return { ...least, combinations };
+  }
+  return shown;
 }
 
 async function compileOrRefuse(spec: SpecInput): Promise<Compilation> {

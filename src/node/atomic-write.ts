@@ -2,7 +2,7 @@
  * Writes the files that a command leaves behind, so that a full disk or a crash never leaves an incomplete one:
  * `replaceFile("a.xml", (file) => writeFully(file, bytes))`. That writes and syncs the draft `.a.xml.PID_ID.tmp`, gives
  * it the owner, the group and the mode of the old file, and renames it. If this process may not give the draft away, it
- * copies the draft into the old file instead. A crash during that copy leaves the complete draft.
+ * copies the draft into the old file instead. A crash or an error in that copy leaves the complete draft.
  */
 import { randomUUID } from "node:crypto";
 import {
@@ -86,18 +86,21 @@ export function replaceByDraft(target: string, write: (file: number) => void, op
     draft = spare;
   };
   let isComplete = false;
+  let isMixed = false;
   try {
     const hasOwner = withOpenFile(draft, "wx", fill, old || isPrivate || isPrivateIfNew ? PRIVATE : undefined);
     isComplete = true;
     if (hasOwner) renamePatiently(draft, target);
     else {
       attempt(keepAsSpare);
-      copyInto(target, draft, options);
+      copyInto(target, draft, options, () => {
+        isMixed = true;
+      });
       rmSync(draft);
     }
   } catch (error) {
     if (isComplete) attempt(keepAsSpare);
-    if (draft !== spare) attempt(() => rmSync(draft, { force: true }));
+    if (draft !== spare && !isMixed) attempt(() => rmSync(draft, { force: true }));
     throw error;
   }
   // Syncing the folder makes the new name durable. Not every system supports it.
@@ -120,7 +123,7 @@ function renamePatiently(from: string, to: string, [delay, ...later]: readonly n
 }
 
 /** Writes the part beyond the old end first. If the disk or the owner's quota is full, the old content is whole. */
-function copyInto(target: string, draft: string, { isPrivate }: ReplaceOptions): void {
+function copyInto(target: string, draft: string, { isPrivate }: ReplaceOptions, onOverwrite: () => void): void {
   const buffer = Buffer.alloc(COPY_BYTES);
   const copy = (from: number, to: number, start: number, end: number): void => {
     for (let at = start; at < end;) {
@@ -138,6 +141,7 @@ function copyInto(target: string, draft: string, { isPrivate }: ReplaceOptions):
       ftruncateSync(to, old.size);
       throw error;
     }
+    onOverwrite();
     copy(from, to, 0, Math.min(old.size, size));
     ftruncateSync(to, size);
     fsyncSync(to);

@@ -122,7 +122,15 @@ const ofText = (run: "check" | "simulate") => (input: Input) =>
   input.env ? "–" : library((each) => each.main[run](compiled(each, input)));
 
 const ofFile = (run: "checkFile" | "proveFile") => (input: Input) =>
-  library(async ({ node }) => (await node[run](join(input.folder, input.file), optionsOf(input))).result);
+  library(
+    async ({ node }) =>
+      (
+        await node[run](join(input.folder, input.file), {
+          ...optionsOf(input),
+          ...(run === "proveFile" && { claims: ["Safe"] }),
+        })
+      ).result,
+  );
 
 const optionsOf = ({ env }: Input) => (env ? { env: [env] } : {});
 
@@ -191,7 +199,12 @@ export const COLUMNS: readonly Column[] = [
     hosts: ["src/mutate/budget.ts", "src/mutate/subject.ts", "src/mutate/tla-subject.ts"],
     answer: (input) => mutate(withoutMark(input)),
   },
-  { name: "prove", kind: "proof", hosts: ["src/node/prove-versions.ts"], answer: ofCommand("prove") },
+  {
+    name: "prove",
+    kind: "proof",
+    hosts: ["src/node/prove-versions.ts"],
+    answer: ofCommand("prove", "--claim", "Safe"),
+  },
   { name: "proveFile", kind: "proof", hosts: [], answer: ofFile("proveFile") },
   { name: "page proof", kind: "proof", hosts: ["explorer/worker/proof.ts"], answer: (input) => page(input, true) },
   { name: "grade proof", kind: "proof", hosts: ["src/lab/run-proof.ts"], answer: (input) => grade(input, true) },

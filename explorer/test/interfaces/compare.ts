@@ -30,14 +30,7 @@ export function compareInterfaces(rows: readonly Row[]): void {
       const [file, text] = present(Object.entries(row.files)[0]);
       const input = { ...row, folder, file, text, isTla: file.endsWith(".tla"), opened };
       const answers: Record<string, string> = {};
-      for (const { name, answer } of COLUMNS)
-        answers[name] = await Promise.resolve()
-          .then(() => answer(input))
-          .catch((e) => `ERR ${String(e).slice(0, 150).replace(/\s+/g, " ")}`); // TEMP
-      (await import("node:fs")).appendFileSync(
-        "/tmp/answers.tsv",
-        `${[row.name, ...Object.values(answers)].join("\t")}\n`,
-      ); // TEMP
+      for (const { name, answer } of COLUMNS) answers[name] = await answer(input);
       expect(answers).toEqual(ANSWERS.get(row.name));
     });
   });

@@ -117,7 +117,6 @@ export const ROWS: readonly Row[] = [
   {
     name: "steps: a bug in thirds of a tick",
     kind: "search",
-    cause: "src/prove/half-ticks.ts",
     files: steps("var t: time = now\nvar last: time = now\nvar n: 0..2 = 0\ninvariant Safe: n < 2", {
       step: `${STEP}\naction Slip { when n < 2 and now > last and now < t + 1  last := now  n += 1 }`,
     }),
@@ -240,7 +239,7 @@ export const ROWS: readonly Row[] = [
   {
     name: "TLA+: a set beyond our limit",
     kind: "search",
-    cause: "src/check/outcome/false-alarms.ts",
+    cause: "src/engine/remarks/gap.ts",
     files: tla(`EXTENDS Naturals, Sequences\n${FLIPS}\nSafe == on => Len([n \\in 1..99999999 |-> on]) > 0`),
   },
   {
