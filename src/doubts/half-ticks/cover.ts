@@ -39,6 +39,8 @@ export interface Uncovered {
 interface Verdicts {
   /** True if they are only about the states inside the constraints. */
   readonly isConstrained: boolean;
+  /** The written constraints that they do not name, because whole ticks never leave them. */
+  readonly unnamed?: readonly string[] | undefined;
   /** True if one of them is about the errors of steps, even without an assertion. */
   readonly needsErrors?: boolean;
 }
@@ -154,8 +156,9 @@ export class Cover {
     return isChecked ? variant : withDeadlockAllowed(variant);
   }
 
-  #staysInside({ counts }: CheckResult): boolean {
-    return this.verdicts.isConstrained || counts.outside === 0;
+  #staysInside({ counts, constraints }: CheckResult): boolean {
+    const { isConstrained, unnamed = [] } = this.verdicts;
+    return isConstrained ? !constraints.some(({ name }) => unnamed.includes(name)) : counts.outside === 0;
   }
 
   /** A `reachable` is asked only if whole ticks miss it. It passes if these ticks miss it too. */

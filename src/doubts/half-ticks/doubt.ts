@@ -56,8 +56,10 @@ function askAboutTime(first: CheckResult, model: Model, { limits }: QuestionCont
   const discrete = listDiscrete(model);
   if (claims.length === 0) return [];
   if (discrete.length > 0) return [known((result) => withinTicks(result, claims, discrete))];
+  const cutting = first.constraints.map(({ name }) => name);
   const cover = new Cover(stuck ? withDeadlockAllowed(model) : model, claims, {
     isConstrained: first.counts.outside > 0,
+    unnamed: model.time?.original.constraints.map(({ name }) => name).filter((name) => !cutting.includes(name)),
   });
   if (cover.left.length === 0) return [known((result) => withCover(result, cover))];
   const { dependent } = cover;

@@ -157,6 +157,13 @@ it("a constraint that only half ticks leave gives no plain holds", async () => {
   expect((await checked(text)).status).toBe("incomplete");
 });
 
+it("a verdict within one constraint does not rest on another, which only half ticks leave", async () => {
+  const text = `${HEAD}action A { when now > t and now < t + 1 and n < 5  n += 1 }
+    var k: 0..3 = 0  action K { when k < 3  k += 1 }
+    constraint Early: k < 2  constraint Few: n < 2  invariant I: n < 4`;
+  expect((await checked(text)).claims[1]?.status).toBe("undecided");
+});
+
 it.each([1, 2, 3])("`taken` and `fair` beside `within` have the verdicts of a twin without time: seed %i", (seed) =>
   compareWithUntimedTwin(seed, "generated"),
 );
