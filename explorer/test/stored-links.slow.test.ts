@@ -93,6 +93,7 @@ const releases = [
   "aa419f5a",
   "4034bb3c",
   "game-ends",
+  "shown-values",
 ];
 
 /** Today's words for the sentences that a link has stored. */
