@@ -43,6 +43,8 @@ interface Verdicts {
   readonly unnamed?: readonly string[] | undefined;
   /** True if one of them is about the errors of steps, even without an assertion. */
   readonly needsErrors?: boolean;
+  /** True if a step ends in an error in whole ticks. Between ticks, it may get past that. */
+  readonly hasErrors?: boolean;
 }
 
 export class Cover {
@@ -65,7 +67,7 @@ export class Cover {
     this.#left = claims;
     this.#mayHideErrors = verdicts.needsErrors || allStatements(this.#original).some(({ kind }) => kind === "assert");
     this.#open = withOpenTies(this.#original);
-    if (this.#open?.closed) this.#settle([DEADLOCK, ...this.#open.closed], this.continuous);
+    if (this.#open?.closed && !verdicts.hasErrors) this.#settle([DEADLOCK, ...this.#open.closed], this.continuous);
   }
 
   /** The claims that need a search. */

@@ -59,6 +59,7 @@ function askAboutTime(first: CheckResult, model: Model, { limits }: QuestionCont
   const cutting = first.constraints.map(({ name }) => name);
   const cover = new Cover(stuck ? withDeadlockAllowed(model) : model, claims, {
     isConstrained: first.counts.outside > 0,
+    hasErrors: first.faults.some(({ step }) => step !== undefined),
     unnamed: model.time?.original.constraints.map(({ name }) => name).filter((name) => !cutting.includes(name)),
   });
   if (cover.left.length === 0) return [known((result) => withCover(result, cover))];

@@ -83,13 +83,29 @@ export class Ties {
   }
 
   #maySkipError(expr: Expr, inDoubt: boolean): boolean {
-    // A tie that makes a claim false hides nothing.
-    if (this.errorsOf === undefined || (this.errorsOf === "claims" && this.#undecisive === 0)) return false;
-    const maySkip = (first: Expr, later: Expr): boolean =>
-      this.isTimed(first) && !isTotal(later, programOf(this.t.model));
+    if (this.errorsOf === undefined || this.#decidesClaim()) return false;
+    const maySkip = (first: Expr, later: Expr): boolean => this.isTimed(first) && this.#mayFail(later);
     if (expr.kind === "quantifier") return (expr.quantifier === "exists") === inDoubt && maySkip(expr, expr.body);
     const isConnective = expr.kind === "and" || expr.kind === "or" || expr.kind === "implies";
     return isConnective && (expr.kind !== "and") === inDoubt && maySkip(expr.left, expr.right);
+  }
+
+  /** A tie that makes a claim false hides nothing. */
+  #decidesClaim(): boolean {
+    return this.errorsOf === "claims" && this.#undecisive === 0;
+  }
+
+  /** `isTotal` knows only one value of each constant. */
+  #mayFail(expr: Expr): boolean {
+    const { model } = this.t;
+    return (model.proof?.every.length ?? 0) > 0 || !isTotal(expr, programOf(model));
+  }
+
+  /** No rule reaches the error of an element that a tie leaves out, or that follows one which a tie adds. */
+  #refuseHiddenErrors(binders: readonly Binder[], body: Expr): void {
+    const sets = binders.map(({ set }) => set);
+    const first = this.errorsOf === undefined ? -1 : sets.findIndex((set) => !this.#isExact(set));
+    if (first >= 0 && [...sets.slice(first + 1), body].some((each) => this.#mayFail(each))) throw new Unresolvable();
   }
 
   #resolveParts(expr: Expr, inDoubt: boolean | undefined): Expr {
@@ -117,13 +133,17 @@ export class Ties {
         const before = this.changes;
         const isUniversal = expr.quantifier === "forall";
         const needsAll = isUniversal === inDoubt;
+        if (needsAll || !this.#decidesClaim()) this.#refuseHiddenErrors(expr.binders, expr.body);
         const resolved = withChildren(expr, (part) =>
           part === expr.body ? this.#within(needsAll, () => alike(part)) : (isUniversal ? opposite : alike)(part),
         );
-        if (needsAll && this.changes > before) this.changes += 1;
+        // `forall i, j in S` can need two elements of S.
+        const sharesSet = expr.binders.some(({ patterns, set }) => patterns.length > 1 && this.isTimed(set));
+        if ((needsAll || sharesSet) && this.changes > before) this.changes += 1;
         return resolved;
       }
       case "filter":
+        if (!inDoubt) this.#refuseHiddenErrors([expr.binder], expr.predicate);
         return this.#within(true, () => withChildren(expr, alike));
       case "let":
         return { ...expr, value: exact(expr.value), body: alike(expr.body) };

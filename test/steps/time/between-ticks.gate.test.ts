@@ -51,10 +51,21 @@ describe("a violation between ticks leaves its claim undecided", () => {
     "invariant I: now > t and now < t + 1 and 1 div n > 0 or n == 0",
     "invariant I: (now <= t or now >= t + 1 or 1 div n > 0) => n == 0",
     "action A { assert now > t and now < t + 1 and 1 div n > 0 or n == 0 }",
+    "action A { when forall i in {k in 0..1: now > t and now < t + 1}: 1 div n > 0 }",
+    "action A { when forall i in {k in 0..1: now > t and now < t + 1}, j in 1..(1 div n): true }",
+    "action A { when forall i in {j in {k in 0..1: now > t and now < t + 1}: 1 div n > 0}: true }",
+    "action A { when exists i in {k in 0..1: if k == 0 then now == t or now == t + 1 else now > t and now < t + 1}: 1 div (1 - i) > 0 }",
+    "invariant I: exists i in {k in 0..1: k == 1 or now > t and now < t + 1}: 1 div i > 0",
+    "invariant I: now <= t + 1 => forall i, j in {k in 0..1: now != t + k}: i == j",
     "constraint C: now <= t or now >= t + 1 or 1 div n > 0  invariant I: n == 0",
     "action A { when now <= t + 1  u := now }  action B { when now == t + 1  assert {u, now - 1, now} == {now - 1, now} }",
   ])("in `%s`", async (rest) => {
     expect((await compiled(HEAD + rest)).status).toBe("incomplete");
+  });
+
+  it("behind an assertion that fails in all whole ticks", async () => {
+    const text = `${HEAD}action A { when now <= t + 1  assert now > t and now < t + 1  n := 1 }  invariant I: n == 0`;
+    expect((await compiled(text, { continue: true })).claims[1]).toMatchObject({ name: "I", status: "undecided" });
   });
 
   it("and the report gives each reason and each advice once", async () => {

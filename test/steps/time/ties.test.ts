@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { checkClaims } from "../../../src/check/check-claims.js";
+import { compile } from "../../../src/steps/compile.js";
+import type { Model } from "../../../src/steps/model.js";
 import { withOpenTies } from "../../../src/steps/time/open-ties.js";
 import { modelOf } from "../../support/spec.js";
 import { checked } from "./support.js";
@@ -32,6 +34,8 @@ describe("a spec is closed", () => {
     // Only instants between ticks reach the error.
     ["action A { when now <= t or now >= t + 1 or 1 div n > 0 }", false],
     ["action A { when not (now > t and now < t + 1 and 1 div n > 0) }", false],
+    ["action A { when forall i in {k in 0..1: now < t + k}: 1 div n > 0 }", false],
+    ["action A { when forall i in {k in 0..1: now < t + k}: n > i }", true],
     ["action A { when now >= t or now >= u or 1 div n > 0 }", true],
     ["action A { when now <= t or now >= t + 1 or n > 0 }", true],
     ["var v: time? = none  action A { when now >= t or v != none and now >= v  v := now }", true],
@@ -67,6 +71,10 @@ describe("a spec is closed", () => {
     ["now <= t or now >= t + 1", false],
     ["now == t or now == u + 1", false],
     ["exists i in 0..1: now == t + i", false],
+    ["forall i, j in {k in 0..1: now != t + k}: i == j", false],
+    ["forall i, j in {k in 0..1: now < t + k}: i == j", true],
+    ["forall i in {k in 0..1: now < t + k}: 1 div n > 0", true],
+    ["exists i in {k in 0..1: now >= t + k}: 1 div n > 0", true],
     ["size({i in 0..1: now < t + i or now > u}) <= 1", false],
     ["min(now - t, 3) <= 3", false],
     ["{t, now - 1, now} == {now - 1, now}", false],
@@ -81,6 +89,13 @@ describe("a spec is closed", () => {
       Number(isClosed),
     );
   });
+});
+
+it("a spec is not closed if other constants allow an error between ticks", () => {
+  const text = `${HEAD}const N = 2  type Node = 1..N  var up: 1..2 -> bool = [_: true]
+    action A(k in Node) { when now <= t or now >= u or up[k]  n := 1 }`;
+  const closedFor = (every: string[]) => withOpenTies(compile(text, { every }).model?.proof?.written as Model)?.closed;
+  expect([closedFor([]), closedFor(["N"])]).toEqual([[], undefined]);
 });
 
 it.each([
