@@ -66,7 +66,7 @@ const READING = [
   "-loadTrace",
 ];
 /** These create files under new names, or have a test of their own below. */
-const OTHERS = ["--spill", "--store", "--resume", "--allow-write", "-dump", "-simulate"];
+const OTHERS = ["--spill", "--store", "--resume", "--allow-write", "-dump", "-simulate", "-metadir"];
 
 function runIn(cwd: string, line: string, input = "") {
   return everystep(line.split(" "), { cwd, input });

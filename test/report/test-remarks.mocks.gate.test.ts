@@ -70,7 +70,7 @@ function stubProof(more: Partial<versions.ProvedVersion["result"]>): void {
   const claims = [{ name: "Low", kind: "invariant", status: "proved" }];
   const result = { claims, errors: { status: "proved" }, remarks: [], ...more };
   vi.spyOn(replaceableIn(versions), "proveVersions").mockImplementation(
-    async ({ model }) => ({ result, source: model?.source }) as unknown as versions.ProvedVersion,
+    async (compilation) => ({ result, compilation }) as unknown as versions.ProvedVersion,
   );
 }
 

@@ -91,11 +91,11 @@ it("a find counts beside a postcondition, and a finite search keeps its trace", 
   expect(result.claims.find(({ name }) => name === "Few")?.trace?.states).toHaveLength(41);
 });
 
-it("a find counts under an accepted view that is too large for a search without it", async () => {
+it("a find counts under an accepted view, beyond the budget of the search without it", async () => {
   const load = () =>
     moduleOf(
       `VARIABLES a, b, n\nInit == a \\in 0..319 /\\ b \\in 0..319 /\\ n = 0
-Next == n' = n + 1 /\\ UNCHANGED <<a, b>>\nShown == <<a, b>>\nFew == n < 2`,
+Next == n' = n + 1 /\\ UNCHANGED <<a, b>>\nShown == <<a, b>>\nFew == n < 6`,
       "VIEW Shown INVARIANT Few\n\\* @everystep holds Few within Shown",
     );
   expect(await check(load())).toMatchObject({ status: "holds", counts: { states: 102_400 } });

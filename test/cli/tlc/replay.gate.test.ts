@@ -24,5 +24,5 @@ test.skipIf(process.platform === "win32")("the printed call reaches the violatio
   const { written, replayed } = replay(folder, `check */M.tla --no-deadlock ${constants}`);
   expect([written.status, replayed.status]).toEqual([1, 12]);
   expect(replayed.stdout).toMatch(/Invariant Few is violated.*State 4.*seen = \{b, Any, c\}.* 4 distinct states/s);
-  expect(readdirSync(folder).sort()).toEqual(["Find.tla", "it's $(>x)"]);
+  expect(readdirSync(folder).sort()).toEqual(["Find.tla", "it's $(>x)", "states"]);
 });

@@ -19,13 +19,13 @@ function node(script: string, ...args: string[]) {
   return spawnSync(process.execPath, [inRepository(script), ...args], { cwd: folder, encoding: "utf8" });
 }
 
-test("tlc takes the command line of Java, and writes no file", () => {
+test("tlc takes the command line of Java, and leaves only an empty folder of states", () => {
   const before = readdirSync(folder);
   const args = "-Xmx2g -cp tla2tools.jar tlc2.TLC -workers 2 Lasso -config Lasso -cleanup".split(" ");
   const { status, stdout, stderr } = node("dist/cli/main.js", "tlc", ...args);
   expect([status, stderr]).toEqual([13, ""]);
   expect(stdout).toContain("\n4 states generated, 3 distinct states found, 0 states left on queue.\n");
-  expect(readdirSync(folder)).toEqual(before);
+  expect([readdirSync(folder), readdirSync(join(folder, "states"))]).toEqual([[...before, "states"], []]);
 });
 
 /** Runs a line of a script whose `java` is that of the manual. */

@@ -63,8 +63,11 @@ test.each([
 ] as const)("a translation that is %s, with %s: checks the %s", async (translation, pluscal, what, text) => {
   const result = await checked(compiled(text, { pluscal }));
   const error = text.includes(BY_HAND) ? expect.stringContaining("outside the module, or in a comment") : undefined;
-  expect(result.pluscal).toEqual([{ file: "A.tla", translation, checked: what, error }]);
-  expect([result.status, listCaveats(result).length]).toEqual(what === "file" ? ["holds", 1] : ["fails", 0]);
+  // The model by itself is only one of two versions.
+  const verdicts = compiled(text, { pluscal }).renewed && { file: "holds", algorithm: "incomplete" };
+  expect(result.pluscal).toEqual([{ file: "A.tla", translation, checked: what, error, verdicts }]);
+  const ofFile = verdicts ? "incomplete" : "holds";
+  expect([result.status, listCaveats(result).length]).toEqual(what === "file" ? [ofFile, 1] : ["fails", 0]);
 });
 
 test("moved lines and the forms of other versions leave a translation current", () => {
@@ -74,8 +77,8 @@ test("moved lines and the forms of other versions leave a translation current", 
 
 test.each([
   ["--fair algorithm A { { a: skip } }", "fails", 0],
-  ["--algorithm A { fair process (P = 1) { a: skip } }", "holds", 1],
-  ["--algorithm A { fair+ process (P = 1) { a: skip } }", "holds", 1],
+  ["--algorithm A { fair process (P = 1) { a: skip } }", "incomplete", 1],
+  ["--algorithm A { fair+ process (P = 1) { a: skip } }", "incomplete", 1],
 ])("fairness that is deleted from %s is not assumed in silence", async (algorithm, status, caveats) => {
   const text = translated(`---- MODULE A ----\n(* ${algorithm} *)\n====`).replace(/fair\+? /, "");
   const options = { config: { ...config, text: "SPECIFICATION Spec PROPERTY Termination" } };
