@@ -1,6 +1,10 @@
+import { onNewCommand } from "../base/command-state.js";
 import { coloured, plain, type Style } from "../report/style.js";
 
 let hasOutput = false;
+onNewCommand(() => {
+  hasOutput = false;
+});
 
 export function hasWritten(): boolean {
   return hasOutput;

@@ -9,6 +9,8 @@ const DROPPED = [
   ...["--max-states", "--max-depth", "--time", "--bounded", "--hunt"],
   // The advice is about one combination.
   "--each",
+  // An advised command ends by itself.
+  "--watch",
   // A seed means something else in each command.
   "--seed",
   // The form of the report, and files that would be overwritten.

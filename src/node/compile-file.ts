@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { withMemoryObserver } from "../base/memory-observer.js";
 import type { PlusCalChoice, Renewed } from "../base/pluscal.js";
 import type { Source } from "../base/source.js";
@@ -25,6 +24,7 @@ import {
   unknownClaim,
 } from "./errors.js";
 import { createFileReader, readSpec, refuseMissingFolder } from "./files.js";
+import { hasInput } from "./inputs.js";
 import type { Run } from "./saved-run.js";
 import type { ReadText } from "./text-memory.js";
 
@@ -166,7 +166,7 @@ export function createFileCompiler(
     observer = undefined;
     // The files of a saved run need not be on the disk.
     const isOnDisk = stored === undefined && compilation.model !== undefined;
-    const missing = isOnDisk ? findMissingSpecs(compilation.source, existsSync) : [];
+    const missing = isOnDisk ? findMissingSpecs(compilation.source, hasInput) : [];
     return { ...compilation, diagnostics: [...compilation.diagnostics, ...missing], texts, paths };
   };
 }

@@ -1,6 +1,7 @@
 import { constants, existsSync, mkdirSync, readlinkSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { quoteForShell } from "../base/advised-command.js";
+import { onNewCommand } from "../base/command-state.js";
 import { limits } from "../base/limits.js";
 import type { DataHost, WriteMode } from "../tla/core.js";
 import { withOpenFile, writeFully } from "./atomic-write.js";
@@ -8,6 +9,7 @@ import { attempt } from "./attempt.js";
 import { confinedVariables, inheritedVariables } from "./data-variables.js";
 import { callError, unreadable } from "./errors.js";
 import { isInside, orCannotWrite, readText, refuseEmptyPath, refuseMissingFolder } from "./files.js";
+import { noteInput, noteOutput } from "./inputs.js";
 import { refuseOutput } from "./outputs.js";
 import { reserveWithin } from "./text-memory.js";
 
@@ -33,8 +35,9 @@ const { O_APPEND, O_CREAT, O_EXCL, O_NOFOLLOW, O_TRUNC, O_WRONLY } = constants;
 const FLAGS = { replace: O_TRUNC, append: O_APPEND, overwrite: 0, fail: O_EXCL };
 
 let isRepeating = false;
-/** The files that this thread has written. */
+/** The files that this command has written. */
 const written = new Set<string>();
+onNewCommand(() => written.clear());
 
 /** Makes all writes of this thread do nothing, because it repeats the work of a terminated one. */
 export function skipWrites(): void {
@@ -85,6 +88,7 @@ function write(file: string, text: string, { existing, missing }: WriteMode): bo
   if ((isThere ? existing : missing) === "fail") return false;
   if (isThere && !written.has(file)) refuseOutput(file, { isOwn: (start) => firstLine(start) === firstLine(text) });
   written.add(file);
+  noteOutput(file);
   orCannotWrite(file, () => {
     if (!isThere) mkdirSync(dirname(file), { recursive: true });
     const flags = O_WRONLY | O_CREAT | O_NOFOLLOW | FLAGS[existing];
@@ -143,6 +147,7 @@ export function confinedHost(
     readPaths,
     reserve,
     read(path) {
+      for (const folder of [dirname(module), "."]) noteInput(resolve(folder, path));
       const file = confine("read", path, locate(path), readable);
       readPaths.add(file);
       return read(file, (bytes) => reserve(path, bytes));

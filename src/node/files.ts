@@ -37,6 +37,7 @@ import {
   unreadable,
 } from "./errors.js";
 import { findInAnyCase, hasEnding } from "./file-names.js";
+import { noteInput } from "./inputs.js";
 import { packageFolder } from "./version.js";
 
 /** Bytes of the first read from a pipe. */
@@ -88,6 +89,7 @@ function decodeTla(bytes: Buffer, path: string): string {
  */
 export function readBytes(path: string, limit: number, onSize?: OnSize): Buffer {
   let file: number | undefined;
+  noteInput(path);
   try {
     file = openSync(path, "r");
     const stat = fstatSync(file);
@@ -175,6 +177,7 @@ export function createFileReader(spec: string, root: string | undefined, read = 
   const identify = (path: string): string => attempt(() => realpathSync.native(confine(path))) ?? `unreadable ${path}`;
   const readConfined = (path: string): string => {
     const file = confine(path);
+    noteInput(file);
     const actual = existsSync(file) ? undefined : findInAnyCase(dirname(spec), path);
     if (actual !== undefined && actual !== path) throw otherCase(path, actual);
     return read(file);
@@ -193,6 +196,7 @@ export function refuseEmptyPath(path: string, option: string): void {
  * @throws CallError E0701, E0703
  */
 export function refuseMissingFolder(path: string): void {
+  if (!attempt(() => statSync(path).isDirectory())) noteInput(path);
   if (statSync(path, { throwIfNoEntry: false }) === undefined) throw fileNotFound(path, undefined);
   if (!statSync(path).isDirectory()) throw unreadable(path, "not a folder");
 }
@@ -292,6 +296,7 @@ export function isStandardOutput(path: string): boolean {
 export function findSpecs(paths: readonly string[]): string[] {
   const found = new Set<string>();
   for (const path of paths) {
+    noteInput(path);
     const stat = statSync(path, { throwIfNoEntry: false });
     if (stat === undefined) throw fileNotFound(path, findLikelyFile(path));
     const files = stat.isDirectory() ? listSpecs(path) : [path];
@@ -302,6 +307,7 @@ export function findSpecs(paths: readonly string[]): string[] {
 }
 
 export function listSpecs(folder: string, ending = ".steps"): string[] {
+  noteInput(folder);
   const names = readdirSync(folder).sort();
   return names.flatMap((name) => {
     const path = join(folder, name);

@@ -5,12 +5,14 @@ import { limits } from "../base/limits.js";
 import { attempt } from "./attempt.js";
 import { decodeLoosely } from "./decode-text.js";
 import { filesBeside, hasEnding, withActualEnding } from "./file-names.js";
+import { isSpecName, noteInput } from "./inputs.js";
 
 const COMMENTS = /\\\*.*|\(\*[\s\S]*?(?:\*\)|$)/g;
 const FIRST_WORD = /^\W*(SPECIFICATION|INIT|NEXT|CONSTANT|INVARIANT|PROPERT(Y|IE)|CONSTRAINT|CHECK_DEADLOCK)S?\s/;
 
 /** Reads leniently, so that a stray file is no error, and a wrong encoding hides no expectation. */
 export function peek(path: string): string {
+  if (isSpecName(path)) noteInput(path);
   return attempt(() => decodeLoosely(readFileSync(path)).replaceAll("\0", "")) ?? "";
 }
 

@@ -19,6 +19,7 @@ import type { FileCompilation, SpecOptions } from "./compile-file.js";
 import { callError, noSpecs } from "./errors.js";
 import { hasEnding, withActualEnding } from "./file-names.js";
 import { findSpecs, listSpecs } from "./files.js";
+import { noteInput } from "./inputs.js";
 import { isMisnamedConfig, peek, suggestsConfig } from "./near-configs.js";
 import { compileTlaFile, isConfig, readConfig } from "./tla-files.js";
 
@@ -82,6 +83,7 @@ export function moduleOf(config: string): string {
 }
 
 function configsOf(module: string): readonly string[] {
+  noteInput(dirname(module));
   const beside = readdirSync(dirname(module)).map((name) => join(dirname(module), name));
   const configs = beside.filter((each) => isConfig(each) && resolve(moduleOf(each)) === resolve(module));
   if (configs.length > 0) return configs.sort();

@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { basename, delimiter, dirname, extname, join } from "node:path";
 import { FILE_NOT_FOUND } from "../base/call-error.js";
 import { namedModuleIn, wrongExpectation } from "../base/config-expectations.js";
@@ -15,6 +14,7 @@ import { confinedHost } from "./data-files.js";
 import { type CallError, callError, optionOfOtherLanguage, orCallError } from "./errors.js";
 import { filesBeside, withActualEnding } from "./file-names.js";
 import { findInPackage, refuseMissingFolder } from "./files.js";
+import { hasInput } from "./inputs.js";
 import { hasSameStem, listNearConfigs, readSiblings } from "./near-configs.js";
 import type { ReadText } from "./text-memory.js";
 
@@ -35,7 +35,7 @@ export async function compileTlaFile(
   const text = readText(name);
   const folders = [dirname(name), ...libraryOf(options)];
   const findModule = (module: string) => {
-    const found = folders.map((folder) => join(folder, `${module}.tla`)).find((each) => existsSync(each));
+    const found = folders.map((folder) => join(folder, `${module}.tla`)).find((each) => hasInput(each));
     return found === undefined ? undefined : { name: found, text: readText(found) };
   };
   const { defaultConfig, proposeConfig, withSamples } = await loadTla();
@@ -48,7 +48,7 @@ export async function compileTlaFile(
   const isNamed = options.config !== undefined || options.model !== undefined;
   const own = withEnding(name, ".cfg");
   const findConfig = (): SpecInput["config"] => {
-    if (!isNamed && !isConfig(path) && !existsSync(own)) {
+    if (!isNamed && !isConfig(path) && !hasInput(own)) {
       if (options.mayLackConfig) return { name: own, text: "" };
       const { config, behaviour } = defaultConfig(text, { ...options, name, findModule });
       if (behaviour !== undefined && !mayMeanOtherConfig(name, options, behaviour.length > 0)) return config;
@@ -93,7 +93,7 @@ export async function compileTlaFile(
 
 /** Returns a function that finds the compiled class, or else the Java source, with the name of a module. */
 export function javaClassFinder(folders: readonly string[]): CompileTlaOptions["findJavaClass"] {
-  const isThere = (file: string): boolean => folders.some((folder) => existsSync(join(folder, file)));
+  const isThere = (file: string): boolean => folders.some((folder) => hasInput(join(folder, file)));
   return (module) => [`${module}.class`, `${module}.java`].find(isThere);
 }
 
@@ -193,9 +193,9 @@ function moduleBeside(path: string, { model, config }: SpecOptions, readText: (p
   const text = attempt(() => readText(path)) ?? "";
   const named = namedModuleIn(text);
   const module = named === undefined ? withEnding(path, ".tla") : withActualEnding(join(dirname(path), named.text));
-  if (existsSync(module)) return module;
+  if (hasInput(module)) return module;
   if (named !== undefined) throw wrongExpectation(new Source(path, text), named.span, `there is no file \`${module}\``);
-  if (!existsSync(path)) throw callError(FILE_NOT_FOUND, `there is no file \`${path}\``, likelyConfig(path));
+  if (!hasInput(path)) throw callError(FILE_NOT_FOUND, `there is no file \`${path}\``, likelyConfig(path));
   const modules = filesBeside(path, ".tla");
   const example = modules.length === 1 ? join(dirname(path), modules[0] ?? "") : "MODULE.tla";
   const others = modules.length > 1 ? `; the folder has ${list(modules)}` : "";
@@ -222,7 +222,7 @@ function configOf(module: string, { model, config }: SpecOptions, propose: () =>
   const beside = (name: string): string => withActualEnding(join(dirname(module), ended(name)));
   const own = model === undefined ? withEnding(module, ".cfg") : beside(model);
   const pathsOf = (name: string) => [name, withActualEnding(ended(name)), beside(name), join(dirname(module), name)];
-  const found = (config === undefined ? [own] : pathsOf(config)).find((path) => existsSync(path));
+  const found = (config === undefined ? [own] : pathsOf(config)).find((path) => hasInput(path));
   if (found !== undefined) return found;
   const others = [...new Set([...filesBeside(module, ".cfg"), ...listNearConfigs(module)])];
   const proposal = config === undefined && model === undefined ? propose() : undefined;

@@ -1,0 +1,54 @@
+import { parentPort } from "node:worker_threads";
+import { type Command, Option } from "commander";
+import { forgetCommand } from "../base/command-state.js";
+import { observeInputs } from "../node/inputs.js";
+import { type SupervisorRequest, send } from "./supervisor/supervisor-messages.js";
+
+/*
+ * The command's part of `--watch`. Its thread stays between two saves, and with it the code that V8 has loaded and
+ * optimised. The whole command runs again, from the parsing of its arguments. So only the variables of modules can carry
+ * anything over: test/cli/watch/module-state.test.ts lists each of them, with the reason why it changes no result.
+ */
+
+/** A larger process gives its memory back by ending the thread. */
+const MAX_KEPT_BYTES = 400 * 2 ** 20;
+
+/** The options of the command, if it has `--watch`. */
+let watched: { readonly memory?: number } | undefined;
+let startSeconds = 0;
+
+export function addWatchOption(command: Command, conflicts: string[] = []): Command {
+  const option = new Option("--watch", "check again whenever one of the files is saved").conflicts(conflicts);
+  return command.addOption(option).hook("preAction", () => {
+    if (!command.opts().watch) return;
+    watched = command.opts();
+    send({ kind: "watching" });
+    observeInputs({
+      onInput: (path, stamp) => send({ kind: "input", path, stamp }),
+      onOutput: (path) => send({ kind: "output", path }),
+    });
+  });
+}
+
+/** Returns the seconds since the start of the process, or since the latest save. */
+export function commandUptime(): number {
+  return process.uptime() - startSeconds;
+}
+
+/** Reports the end of a watched command. Returns true at the next save, and false if this thread is to end. */
+export async function isRepeated(): Promise<boolean> {
+  if (watched === undefined) return false;
+  // What an earlier check has left would count against a limit.
+  const mayStay = watched.memory === undefined && process.memoryUsage.rss() < MAX_KEPT_BYTES;
+  send({ kind: "ended", status: Number(process.exitCode ?? 0), mayStay });
+  const { promise, resolve } = Promise.withResolvers<boolean>();
+  const answer = (request: SupervisorRequest): void => {
+    if (request === "again" || request === "end") resolve(request === "again");
+  };
+  parentPort?.on("message", answer);
+  const isAgain = await promise;
+  parentPort?.off("message", answer);
+  startSeconds = process.uptime();
+  forgetCommand();
+  return isAgain;
+}
