@@ -13,25 +13,28 @@ describe("with a limit on the address space", () => {
     if (process.platform !== "linux") context.skip("only Linux observes `ulimit -v`");
   });
 
-  it.each([40_000_000, 10_000_000, 4_000_000])("of %i kB specs are checked, tested and simulated", (kilobytes) => {
-    const check = run("sh", limited(kilobytes, "check", "specs/mutex.steps", "--workers", "64"));
-    expect(check.stdout).toContain("3 states, 4 steps, depth 2, in ");
-    expect(check.stderr).toBe("");
-    expect(check.status).toBe(0);
-    const test = run("sh", limited(kilobytes, "test", "specs/conformance/peterson.steps", "specs/mutex.steps"));
-    expect(test.stdout).toContain(" passed");
-    expect(test.status).toBe(0);
-    expect(run("sh", limited(kilobytes, "simulate", "specs/mutex.steps", "--runs", "3")).status).toBe(0);
-    expect(run("sh", limited(kilobytes, "check", "examples/01-counter.steps")).status).toBe(1);
-  });
+  it.each([40_000_000, 10_000_000, 4_000_000, 2_500_000])(
+    "of %i kB specs are checked, tested and simulated",
+    (kilobytes) => {
+      const check = run("sh", limited(kilobytes, "check", "specs/mutex.steps", "--workers", "64"));
+      expect(check.stdout).toContain("3 states, 4 steps, depth 2, in ");
+      expect(check.stderr).toBe("");
+      expect(check.status).toBe(0);
+      const test = run("sh", limited(kilobytes, "test", "specs/conformance/peterson.steps", "specs/mutex.steps"));
+      expect(test.stdout).toContain(" passed");
+      expect(test.status).toBe(0);
+      expect(run("sh", limited(kilobytes, "simulate", "specs/mutex.steps", "--runs", "3")).status).toBe(0);
+      expect(run("sh", limited(kilobytes, "check", "examples/01-counter.steps")).status).toBe(1);
+    },
+  );
 
-  it("of 12000000 kB a proof finds its lemmas", () => {
+  it("of 6000000 kB a proof finds its lemmas", () => {
     const args = ["prove", "specs/proofs/ticket_lock.steps", "--claim", "MutualExclusion", "--every", "N"];
-    expect(run("sh", limited(12_000_000, ...args)).status).toBe(0);
+    expect(run("sh", limited(6_000_000, ...args)).status).toBe(0);
   });
 
-  it("of 3000000 kB the search is refused", () => {
-    const { status, stderr } = run("sh", limited(3_000_000, "check", "specs/mutex.steps"));
+  it("of 2000000 kB the search is refused", () => {
+    const { status, stderr } = run("sh", limited(2_000_000, "check", "specs/mutex.steps"));
     expect(stderr).toMatch(/^error: the address space is limited .*\n$/);
     expect(status).toBe(3);
   });

@@ -1,4 +1,4 @@
-import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { builtCommand, everystep, preloading, run } from "../support/command.js";
@@ -93,6 +93,33 @@ test("bytecode is not used for another script of the same length", () => {
   const { write, expectOutput } = setUp();
   write("other");
   expectOutput("other");
+});
+
+test.skipIf(process.platform === "win32")("an installation that cannot be written to uses the user's cache", () => {
+  const [cwd, cache] = [temporaryFolder(), temporaryFolder()];
+  const installed = join(cwd, "cli");
+  mkdirSync(installed);
+  cpSync(join(dirname(builtCommand()), "command-thread.js"), join(installed, "thread.cjs"));
+  writeFileSync(join(installed, "command.cjs"), `process.uptime = () => 0;${PARTS}`);
+  chmodSync(cwd, 0o755);
+  chmodSync(cache, 0o777);
+  chmodSync(installed, 0o555);
+  // Root can write everywhere.
+  const input = `if (process.getuid() === 0) process.setuid(65534);
+    const options = { env: { XDG_CACHE_HOME: process.env.CACHE }, argv: ["first"], workerData: { isTerminal: {} } };
+    new (require("node:worker_threads").Worker)("./cli/thread.cjs", options);`;
+  const runAndList = () => {
+    expect(run(process.execPath, [], { cwd, input, env: { CACHE: cache } })).toMatchObject({ status: 0, stderr: "" });
+    return readdirSync(join(cache, "everystep")).map((name) => statSync(join(cache, "everystep", name)).ino);
+  };
+  try {
+    const first = runAndList();
+    expect(first).toHaveLength(1);
+    expect(runAndList()).toEqual(first);
+    expect(readdirSync(installed).sort()).toEqual(["command.cjs", "thread.cjs"]);
+  } finally {
+    chmodSync(installed, 0o755);
+  }
 });
 
 test("a plain check loads no module of Node for networks or ciphers", () => {
