@@ -54,7 +54,7 @@ function peak(pid) {
 }
 
 /** Seconds that the threads of a process ran so far, in its own code and in the system's. */
-function processorTime(pid) {
+export function processorTime(pid) {
   // The name may contain any character. The 12th and 13th fields after it are hundredths of a second.
   const fields = /\) (.*)$/s.exec(readProcFile(pid, "stat"))?.[1]?.split(" ");
   return fields === undefined ? undefined : (Number(fields[11]) + Number(fields[12])) / 100;
