@@ -2,6 +2,7 @@ import { parentPort } from "node:worker_threads";
 import { type Command, Option } from "commander";
 import { forgetCommand } from "../base/command-state.js";
 import { observeInputs } from "../node/inputs.js";
+import { endEarlyFlagsSoon, optimiseJavaScriptLater } from "./supervisor/optimiser.js";
 import { type SupervisorRequest, send } from "./supervisor/supervisor-messages.js";
 
 /*
@@ -48,7 +49,10 @@ export async function isRepeated(): Promise<boolean> {
   parentPort?.on("message", answer);
   const isAgain = await promise;
   parentPort?.off("message", answer);
+  if (!isAgain) return false;
   startSeconds = process.uptime();
   forgetCommand();
-  return isAgain;
+  optimiseJavaScriptLater();
+  endEarlyFlagsSoon();
+  return true;
 }

@@ -19,6 +19,7 @@ const AUDITED = {
     "base/advised-command keptOptions",
     "cli/repeat startSeconds",
     "cli/repeat watched",
+    "cli/supervisor/optimiser earlyTimer",
     "node/inputs observer",
     "report/values current",
   ],
