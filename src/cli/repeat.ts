@@ -1,4 +1,4 @@
-import { parentPort } from "node:worker_threads";
+import { parentPort, workerData } from "node:worker_threads";
 import { type Command, Option } from "commander";
 import { forgetCommand } from "../base/command-state.js";
 import { observeInputs } from "../node/inputs.js";
@@ -14,20 +14,25 @@ import { type SupervisorRequest, send } from "./supervisor/supervisor-messages.j
 /** A larger process gives its memory back by ending the thread. */
 const MAX_KEPT_BYTES = 400 * 2 ** 20;
 
+/** An ended check leaves some memory behind. That would take a large share of a smaller limit. */
+const MIN_LIMIT = 2 ** 30;
+
 /** The options of the command, if it has `--watch`. */
 let watched: { readonly memory?: number } | undefined;
 let startSeconds = 0;
 
-export function addWatchOption(command: Command, conflicts: string[] = []): Command {
-  const option = new Option("--watch", "check again whenever one of the files is saved").conflicts(conflicts);
-  return command.addOption(option).hook("preAction", () => {
-    if (!command.opts().watch) return;
-    watched = command.opts();
-    send({ kind: "watching" });
-    observeInputs({
-      onInput: (path, stamp) => send({ kind: "input", path, stamp }),
-      onOutput: (path) => send({ kind: "output", path }),
-    });
+export const watchOption = (): Option => new Option("--watch", "check again whenever one of the files is saved");
+
+/** Precedes the action of a command that has `watchOption`. */
+export function beginWatching(command: Command): void {
+  const options = command.opts();
+  if (!options.watch) return;
+  if (options.memory < MIN_LIMIT) command.error("error: option '--watch' needs a '--memory' of at least 1g");
+  watched = options;
+  send({ kind: "watching" });
+  observeInputs({
+    onInput: (path, stamp) => send({ kind: "input", path, stamp }),
+    onOutput: (path) => send({ kind: "output", path }),
   });
 }
 
@@ -44,7 +49,8 @@ export async function isRepeated(): Promise<boolean> {
   send({ kind: "ended", status: Number(process.exitCode ?? 0), mayStay });
   const { promise, resolve } = Promise.withResolvers<boolean>();
   const answer = (request: SupervisorRequest): void => {
-    if (request === "again" || request === "end") resolve(request === "again");
+    if (typeof request === "object") Object.assign(workerData, request);
+    if (request !== "stop" && request !== "time") resolve(request !== "end");
   };
   parentPort?.on("message", answer);
   const isAgain = await promise;

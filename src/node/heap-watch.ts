@@ -42,11 +42,17 @@ const COLLECTION_DELAYS_MS = [0, 20, 100, 200];
 
 /** Frees the memory of earlier searches. Until V8 collects it, it counts against the limit of the next one. */
 export async function reclaimMemory(limit = Number.POSITIVE_INFINITY): Promise<void> {
+  await reclaimUntil(() => process.memoryUsage.rss() <= limit / 2);
+}
+
+/** Collects garbage a few times. Returns whether that was enough. */
+export async function reclaimUntil(isEnough: () => boolean): Promise<boolean> {
   for (const delay of COLLECTION_DELAYS_MS) {
-    if (process.memoryUsage.rss() <= limit / 2) return;
+    if (isEnough()) return true;
     await setTimeout(delay);
     collectGarbage();
   }
+  return isEnough();
 }
 
 /*

@@ -33,6 +33,16 @@ describe("with a limit on the address space", () => {
     expect(run("sh", limited(6_000_000, ...args)).status).toBe(0);
   });
 
+  it.each([
+    [2_500_000, 1, "memory ran out"],
+    [7_000_000, 0, " passed"],
+    [10_000_000, 0, " passed"],
+  ])("of %i kB a proof after a search has the status %i", (kilobytes, wanted, text) => {
+    const { status, stdout } = run("sh", limited(kilobytes, "test", "specs/proofs/account.steps"));
+    expect(stdout).toContain(text);
+    expect(status).toBe(wanted);
+  });
+
   it("of 2000000 kB the search is refused", () => {
     const { status, stderr } = run("sh", limited(2_000_000, "check", "specs/mutex.steps"));
     expect(stderr).toMatch(/^error: the address space is limited .*\n$/);

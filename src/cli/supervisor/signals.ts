@@ -7,11 +7,11 @@ export const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"] as const;
 /** Milliseconds in which one key press can arrive twice: from the terminal, and again from npx. */
 export const SAME_PRESS_MS = 100;
 
-/** Returns false if the command continues after a signal. */
-export function acceptSignal(signal: NodeJS.Signals): boolean {
+/** Returns false if the command continues after a signal. One that `isEndless` never outlives its terminal. */
+export function acceptSignal(signal: NodeJS.Signals, isEndless = false): boolean {
   if (signal !== "SIGHUP") return true;
   // With `nohup` and the like, the terminal is closed but the command continues. Windows ends it soon.
-  if (!process.stdout.isTTY && process.platform !== "win32") return false;
+  if (!isEndless && !process.stdout.isTTY && process.platform !== "win32") return false;
   process.once("exit", closeStreams);
   return true;
 }

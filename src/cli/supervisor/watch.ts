@@ -8,7 +8,7 @@ import { WatchedFiles } from "./watched-files.js";
 /* The main thread's part of `--watch`: it runs the command again after each save. ../repeat.ts has the other part. */
 
 export interface Watched {
-  /** Ends the running command without a report. */
+  /** Ends a running command without a report, and waits for a thread that does not stay. */
   cancel(): Promise<unknown>;
   repeat(): void;
   /** Ends the thread that waits for the next save. */
@@ -18,10 +18,11 @@ export interface Watched {
 export class Watch {
   readonly #command: Watched;
   #files: WatchedFiles | undefined;
+  /** The inputs of the command before, with their stamps at the start of this one. */
+  #earlier: ReadonlyMap<string, string> | undefined;
   /** The status of the latest command, unless one is running. */
   #status: number | undefined;
-  #hasRepeated = false;
-  #isFinished = false;
+  #isStopped = false;
 
   constructor(command: Watched) {
     this.#command = command;
@@ -36,24 +37,32 @@ export class Watch {
   }
 
   receive(message: WatchMessage): void {
+    // A closed pipe has no reader for further reports.
+    if (!this.isOn) process.stdout.once("error", () => this.stop());
     this.#files ??= this.#follow();
     if (message.kind === "input") this.#files.add(message.path, message.stamp);
     if (message.kind === "output") this.#files.ignore(message.path);
   }
 
   /** A first command that has found none of its files ends the process, because a name may be mistyped. */
-  onEnd(code: number, isStopped: boolean): void {
+  onEnd(code: number): void {
     this.#status = code;
-    if (isStopped || !(this.#hasRepeated || this.#files?.hasExisting)) void this.finish();
-    else process.stderr.write("\nWaiting for a save. Ctrl-C ends.\n");
+    if (this.#isStopped || (this.#earlier === undefined && !this.#files?.hasExisting)) {
+      this.stop();
+      return;
+    }
+    // After an error, the command may not have reached its other files.
+    if (code === status.wrong || code === status.internal)
+      for (const [path, stamp] of this.#earlier ?? []) this.#files?.add(path, stamp);
+    process.stderr.write("\nWaiting for a save. Ctrl-C ends.\n");
   }
 
-  /** Ends the process with the latest status. */
-  async finish(): Promise<void> {
-    this.#isFinished = true;
+  /** Ignores further saves, and ends the process with the latest status once no command runs. */
+  stop(): void {
+    this.#isStopped = true;
     this.#files?.close();
-    await this.#command.dismiss();
-    process.stdout.write("", () => process.exit(this.#status));
+    if (!this.isWaiting) return;
+    void this.#command.dismiss().then(() => process.stdout.write("", () => process.exit(this.#status)));
   }
 
   #follow(): WatchedFiles {
@@ -61,18 +70,18 @@ export class Watch {
   }
 
   async #onSave(path: string): Promise<void> {
+    if (this.#isStopped) return;
     const isRunning = !this.isWaiting;
-    if (isRunning) {
-      this.#status = status.incomplete;
-      await this.#command.cancel();
-    }
-    if (this.#isFinished) return;
+    this.#status ??= status.incomplete;
+    await this.#command.cancel();
+    if (this.#isStopped) return;
     const name = sanitize(relative(".", path) || ".");
     process.stderr.write(`\n── ${name} has changed${isRunning ? ", so the check starts again" : ""} ──\n\n`);
+    const paths = [...(this.#files?.paths ?? []), ...(isRunning ? (this.#earlier?.keys() ?? []) : [])];
+    this.#earlier = new Map(paths.map((each) => [each, stampOf(each)]));
     this.#files = this.#follow();
     this.#files.add(path, stampOf(path));
     this.#status = undefined;
-    this.#hasRepeated = true;
     this.#command.repeat();
   }
 }

@@ -32,6 +32,10 @@ export class WatchedFiles {
     return this.#stamps.values().some((stamp) => stamp !== NO_STAMP);
   }
 
+  get paths(): Iterable<string> {
+    return this.#stamps.keys();
+  }
+
   /** The first stamp of a path counts, because the check may have used that version. */
   add(path: string, stamp: string): void {
     if (!this.#stamps.has(path)) this.#stamps.set(path, stamp);

@@ -9,6 +9,9 @@ import { freshReport, startWatching } from "./watcher.js";
 
 const moduleOf = (name: string, body: string): string => `---- MODULE ${name} ----\n${body}\n====\n`;
 
+/** Its initial states take minutes, without a turn for anything else. */
+const STUCK = "spec S\nvar f: 1..16 -> 0..3 = any\ninvariant I: f[1] >= 0\n";
+
 const COUNT = {
   "Count.tla": moduleOf(
     "Count",
@@ -66,7 +69,7 @@ describe("check --watch", () => {
 
   it.each([
     ["a search", long],
-    ["one long evaluation", "spec S\nvar f: 1..16 -> 0..3 = any\ninvariant I: f[1] >= 0\n"],
+    ["one long evaluation", STUCK],
   ])("cancels %s without a verdict", async (_, endless) => {
     const cwd = folderWith({ "a.steps": endless });
     const watcher = startWatching(["check", "a.steps", "--progress", "--workers", "1"], cwd);
@@ -84,6 +87,40 @@ describe("check --watch", () => {
     expect(await watcher.interrupt()).toBe(3);
     expect(watcher.output()).toContain("Incomplete");
     expect(watcher.output()).not.toContain("Waiting");
+  });
+
+  it("lets no save cancel Ctrl-C", async () => {
+    const cwd = folderWith({ "a.steps": STUCK });
+    const watcher = startWatching(["check", "a.steps", "--progress"], cwd);
+    await watcher.until((text) => text.includes("initial states"));
+    const ended = watcher.interrupt();
+    await setTimeout(200);
+    writeFileSync(join(cwd, "a.steps"), light);
+    expect(await ended).toBe(3);
+  });
+
+  it("ends with its terminal, also if it writes to a file", async () => {
+    const watcher = startWatching(["check", "a.steps"], folderWith({ "a.steps": race }));
+    await watcher.report();
+    expect(await watcher.interrupt("SIGHUP")).toBe(1);
+  });
+
+  it("keeps following all files after an error that precedes their reading", async () => {
+    const cwd = folderWith({ ...COUNT, "Limit.tla": moduleOf("Limit", "Most == 3"), "out/kept": "" });
+    const { save } = follow(["check", "Count.tla", "--out", "out/a.run"], cwd);
+    await save({}, "3 states");
+    rmSync(join(cwd, "out"), { recursive: true });
+    await save({ "Limit.tla": moduleOf("Limit", "Most == 4") }, "E0711");
+    await save({ "out/kept": "", "size.json": '{ "size": 4 }\n' }, "4 states");
+  });
+
+  it("draws a new seed for each hunt", async () => {
+    const cwd = folderWith({ "a.steps": race });
+    const watcher = startWatching(["check", "a.steps", "--hunt", "--workers", "1"], cwd);
+    const seed = async () => /--seed \d+/.exec(await watcher.report())?.[0] ?? expect.unreachable();
+    const first = await seed();
+    writeFileSync(join(cwd, "a.steps"), race);
+    expect(await seed()).not.toBe(first);
   });
 
   it("ignores its own output, and other files of the folder", async () => {
@@ -104,6 +141,7 @@ ASSUME JsonSerialize("kept.json", [x |-> JsonDeserialize("kept.json").x])`;
     [["missing.steps"], "there is no file"],
     [["a.steps", "--checkpoint", "a.saved"], "cannot be used with"],
     [["a.steps", "--const", "N"], "error"],
+    [["a.steps", "--memory", "200m"], "at least 1g"],
   ])("ends at once for %j", (args, message) => {
     const { status, stderr } = everystep(["check", ...args, "--watch"], { cwd: folderWith({ "a.steps": light }) });
     expect(stderr).toContain(message);

@@ -53,8 +53,8 @@ export function startWatching(args: readonly string[], cwd: string) {
       return withoutTimes(output().split(WAITING)[reports - 1]?.split(CHANGED).at(-1) ?? "");
     },
     /** Presses Ctrl-C, and returns the exit status. */
-    async interrupt(): Promise<number> {
-      child.kill("SIGINT");
+    async interrupt(signal: NodeJS.Signals = "SIGINT"): Promise<number> {
+      child.kill(signal);
       return (await ended)[0];
     },
   };
