@@ -280,7 +280,7 @@ describe("the second signal", () => {
   /** Repeats the first SIGINT once it is handled. By the supervisor's clock, exactly this time lies between the two. */
   function repeatedAfter(milliseconds: number): Record<string, string> {
     const script = `let now = 0;
-      performance.now = () => now;
+      process.uptime = () => now / 1000;
       process.once("SIGINT", () => setImmediate(() => {
         now += ${milliseconds};
         process.kill(process.pid, "SIGINT");
