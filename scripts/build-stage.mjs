@@ -48,17 +48,17 @@ const stages = {
   async explorer() {
     await buildPages("explorer", "dist/site");
     write("dist/site/.nojekyll", ""); // GitHub Pages then serves the files as they are.
-    for (const path of filesIn("dist/site", /\.(js|css|html)$/, out)) compress(path, 10);
+    for (const path of filesIn("dist/site", /\.(js|css|html)$/, out)) compress(path);
   },
   async manual() {
     await buildPages("website/manual", "dist/site/manual");
     for (const path of filesIn("dist/site/manual", /(\/search\.json|\.schema\.json|\.svg|\.html|\.css|\.js)$/, out))
-      compress(path, 10);
+      compress(path);
   },
   async page() {
     const { oneFile } = await import("./one-file.mjs");
     write("dist/site.html", await oneFile(join(workshop, "one-file")));
-    compress("dist/site.html", 9);
+    compress("dist/site.html");
   },
 };
 await stages[stage]();
@@ -75,8 +75,8 @@ function write(path, content) {
 }
 
 /** The package has only the compressed copy. Quality 10 saves a tenth more than 9, and takes several times as long. */
-function compress(path, quality) {
-  const params = { [constants.BROTLI_PARAM_QUALITY]: quality, [constants.BROTLI_PARAM_LGWIN]: 24 };
+function compress(path) {
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 10, [constants.BROTLI_PARAM_LGWIN]: 24 };
   write(`${path}.br`, brotliCompressSync(readFileSync(join(out, path)), { params }));
 }
 
