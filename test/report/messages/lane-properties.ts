@@ -19,7 +19,8 @@ import { type SpecTrace, TRACED_SPECS, tracesOf } from "../../support/spec-trace
 /* test/pictures/space-time/properties.slow.test.ts runs these tests, so that the traces are made only once. */
 
 const LANGUAGE = textOf("grammar/everystep.ohm") + textOf("src/steps/names/builtin-names.ts");
-const RESERVED = new Set(LANGUAGE.match(/(?<=")\w+(?=")|(?<=^ +)\w+(?=: )/gm));
+/** The grammar reads the word of `within ticks` as the name of a constraint. */
+const RESERVED = new Set(LANGUAGE.match(/(?<=")\w+(?=")|(?<=^ +)\w+(?=: )/gm)).add("ticks");
 
 /** Replaces each identifier by its letters in reverse, between two others. File names stay. */
 function rename(text: string): string {
