@@ -12,7 +12,14 @@ import { markdown } from "./table.mjs";
 const root = fileURLToPath(new URL("../", import.meta.url));
 
 /** With the exit status of each. */
-const SPECS = { "01-counter.steps": 1, "dijkstra.steps": 0, "bakery.steps": 0, "clocks.steps": 0, "tla/Lock.tla": 1 };
+const SPECS = {
+  "01-counter.steps": 1,
+  "dijkstra.steps": 0,
+  "bakery.steps": 0,
+  "clocks.steps": 0,
+  "byzantine.steps": 0,
+  "tla/Lock.tla": 1,
+};
 
 function copyWithoutBytecode(build, copy) {
   cpSync(join(build, "dist"), join(copy, "dist"), { recursive: true, filter: (path) => !/\.cache[.\d]*$/.test(path) });
