@@ -109,7 +109,7 @@ function longestLine(results, at) {
   const ratios = longest.map(({ outcomes }) => outcomes[at].processor / outcomes[0].processor);
   const [faster, twice] = [ratios.filter((ratio) => ratio > 1), ratios.filter((ratio) => ratio >= 2)];
   const other = contenders[at].name;
-  return `Of the ${longest.length} longest: faster than ${other} on ${faster.length}, twice as fast on ${twice.length}.`;
+  return `Of ${longest.length} longest: faster than ${other} on ${faster.length}, twice as fast on ${twice.length}.`;
 }
 
 const contenders = [

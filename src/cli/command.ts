@@ -1,6 +1,6 @@
 import { createProgram } from "./commands-and-options.js";
-import { isRepeated } from "./repeat.js";
 import { reportFailure } from "./report-failure.js";
+import { isRepeated } from "./supervisor/repeat.js";
 
 process.on("uncaughtException", (error) => process.exit(reportFailure(error)));
 void runCommand();

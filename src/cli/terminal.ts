@@ -1,4 +1,4 @@
-import { onNewCommand } from "../base/command-state.js";
+import { onNewCommand } from "../node/watch/command-state.js";
 import { coloured, plain, type Style } from "../report/style.js";
 
 let hasOutput = false;

@@ -24,9 +24,9 @@ import {
   unknownClaim,
 } from "./errors.js";
 import { createFileReader, readSpec, refuseMissingFolder } from "./files.js";
-import { hasInput } from "./inputs.js";
 import type { Run } from "./saved-run.js";
 import type { ReadText } from "./text-memory.js";
+import { hasInput } from "./watch/inputs.js";
 
 export interface SpecOptions extends DataOptions {
   readonly model?: string | undefined;

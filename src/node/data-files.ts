@@ -1,7 +1,6 @@
 import { constants, existsSync, mkdirSync, readlinkSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { quoteForShell } from "../base/advised-command.js";
-import { onNewCommand } from "../base/command-state.js";
 import { limits } from "../base/limits.js";
 import type { DataHost, WriteMode } from "../tla/core.js";
 import { withOpenFile, writeFully } from "./atomic-write.js";
@@ -9,9 +8,10 @@ import { attempt } from "./attempt.js";
 import { confinedVariables, inheritedVariables } from "./data-variables.js";
 import { callError, unreadable } from "./errors.js";
 import { isInside, orCannotWrite, readText, refuseEmptyPath, refuseMissingFolder } from "./files.js";
-import { noteInput, noteOutput } from "./inputs.js";
 import { refuseOutput } from "./outputs.js";
 import { reserveWithin } from "./text-memory.js";
+import { onNewCommand } from "./watch/command-state.js";
+import { noteInput, noteOutput } from "./watch/inputs.js";
 
 /* The files and the environment that a TLA+ module may use. */
 

@@ -37,8 +37,8 @@ import {
   unreadable,
 } from "./errors.js";
 import { findInAnyCase, hasEnding } from "./file-names.js";
-import { noteInput } from "./inputs.js";
 import { packageFolder } from "./version.js";
+import { noteInput } from "./watch/inputs.js";
 
 /** Bytes of the first read from a pipe. */
 const BLOCK = 2 ** 16;

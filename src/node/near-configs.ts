@@ -5,7 +5,7 @@ import { limits } from "../base/limits.js";
 import { attempt } from "./attempt.js";
 import { decodeLoosely } from "./decode-text.js";
 import { filesBeside, hasEnding, withActualEnding } from "./file-names.js";
-import { isSpecName, noteInput } from "./inputs.js";
+import { isSpecName, noteInput } from "./watch/inputs.js";
 
 const COMMENTS = /\\\*.*|\(\*[\s\S]*?(?:\*\)|$)/g;
 const FIRST_WORD = /^\W*(SPECIFICATION|INIT|NEXT|CONSTANT|INVARIANT|PROPERT(Y|IE)|CONSTRAINT|CHECK_DEADLOCK)S?\s/;

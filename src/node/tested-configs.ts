@@ -19,9 +19,9 @@ import type { FileCompilation, SpecOptions } from "./compile-file.js";
 import { callError, noSpecs } from "./errors.js";
 import { hasEnding, withActualEnding } from "./file-names.js";
 import { findSpecs, listSpecs } from "./files.js";
-import { noteInput } from "./inputs.js";
 import { isMisnamedConfig, peek, suggestsConfig } from "./near-configs.js";
 import { compileTlaFile, isConfig, readConfig } from "./tla-files.js";
+import { noteInput } from "./watch/inputs.js";
 
 const HOW = "a TLA+ configuration is tested if it has a comment like `\\* @everystep holds TypeOK`";
 

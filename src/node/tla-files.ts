@@ -14,9 +14,9 @@ import { confinedHost } from "./data-files.js";
 import { type CallError, callError, optionOfOtherLanguage, orCallError } from "./errors.js";
 import { filesBeside, withActualEnding } from "./file-names.js";
 import { findInPackage, refuseMissingFolder } from "./files.js";
-import { hasInput } from "./inputs.js";
 import { hasSameStem, listNearConfigs, readSiblings } from "./near-configs.js";
 import type { ReadText } from "./text-memory.js";
+import { hasInput } from "./watch/inputs.js";
 
 /* Finds the files of a TLA+ model: the root module, its configuration, and the modules that it names. */
 

@@ -1,11 +1,11 @@
 import { relative } from "node:path";
-import { stampOf } from "../../node/inputs.js";
+import { stampOf } from "../../node/watch/inputs.js";
 import { sanitize } from "../../report/printable-text.js";
 import { status } from "../exit-status.js";
 import type { WatchMessage } from "./supervisor-messages.js";
 import { WatchedFiles } from "./watched-files.js";
 
-/* The main thread's part of `--watch`: it runs the command again after each save. ../repeat.ts has the other part. */
+/* The main thread's part of `--watch`: it runs the command again after each save. repeat.ts has the other part. */
 
 export interface Watched {
   /** Ends a running command without a report, and waits for a thread that does not stay. */

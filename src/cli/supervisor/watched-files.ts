@@ -1,6 +1,6 @@
 import { realpathSync } from "node:fs";
 import { attempt } from "../../node/attempt.js";
-import { NO_STAMP, stampOf } from "../../node/inputs.js";
+import { NO_STAMP, stampOf } from "../../node/watch/inputs.js";
 
 /*
  * Follows the inputs of one check. It compares their stamps at intervals, because the events of `fs.watch` miss a

@@ -17,10 +17,10 @@ const AUDITED = {
   ],
   "each command sets it before it is read": [
     "base/advised-command keptOptions",
-    "cli/repeat startSeconds",
-    "cli/repeat watched",
+    "cli/supervisor/repeat startSeconds",
+    "cli/supervisor/repeat watched",
     "cli/supervisor/optimiser earlyTimer",
-    "node/inputs observer",
+    "node/watch/inputs observer",
     "report/values current",
   ],
   "only a thread that reports for a terminated one sets it, and that thread does not stay": [
@@ -75,7 +75,7 @@ const AUDITED = {
     "tla/pluscal/algorithm latest",
   ],
   "it is made once, and depends on no spec": [
-    "base/command-state resets",
+    "node/watch/command-state resets",
     "base/limits knownStackRoom",
     "engine/abi/hosted factories",
     "node/heap-watch collect",

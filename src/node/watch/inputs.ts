@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { resolve } from "node:path";
-import { attempt } from "./attempt.js";
+import { attempt } from "../attempt.js";
 
 /* Reports the files and folders on which the result of a command depends, so that `--watch` can follow them. */
 

@@ -1,14 +1,14 @@
 import { parentPort, workerData } from "node:worker_threads";
 import { type Command, Option } from "commander";
-import { forgetCommand } from "../base/command-state.js";
-import { observeInputs } from "../node/inputs.js";
-import { endEarlyFlagsSoon, optimiseJavaScriptLater } from "./supervisor/optimiser.js";
-import { type SupervisorRequest, send } from "./supervisor/supervisor-messages.js";
+import { forgetCommand } from "../../node/watch/command-state.js";
+import { observeInputs } from "../../node/watch/inputs.js";
+import { endEarlyFlagsSoon, optimiseJavaScriptLater } from "./optimiser.js";
+import { type SupervisorRequest, send } from "./supervisor-messages.js";
 
 /*
  * The command's part of `--watch`. Its thread stays between two saves, and with it the code that V8 has loaded and
- * optimised. The whole command runs again, from the parsing of its arguments. So only the variables of modules can carry
- * anything over: test/cli/watch/module-state.test.ts lists each of them, with the reason why it changes no result.
+ * optimised. The whole command runs again, from the parsing of its arguments. So only the variables of modules can
+ * carry anything over: test/cli/watch/module-state.test.ts lists each, with the reason why it changes no result.
  */
 
 /** A larger process gives its memory back by ending the thread. */
