@@ -1,8 +1,10 @@
-import type { Bounds } from "../base/bounds.js";
+import { type Bounds, hasNumbers } from "../base/bounds.js";
 import { present } from "../base/present.js";
 import { PAST_CONSTRAINTS } from "../check/further/budgets.js";
 import { HangSearch, hangClaims } from "../check/hangs/hang-search.js";
 import { isLimited } from "../check/options.js";
+import { claimOf } from "../check/outcome/claim-outcome.js";
+import { isUnrefutedInside } from "../check/outcome/grant-holds.js";
 import { undecidedResult } from "../check/undecided-result.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, ClaimResult } from "../engine/result.js";
@@ -12,6 +14,7 @@ import type { Agenda } from "./agenda.js";
 import { HANGS } from "./hang-task.js";
 import { cutOf } from "./hunt.js";
 import { Attempts } from "./renumbering/attempts.js";
+import { type Renumbered, stampVariantOf } from "./renumbering/trial.js";
 import type { Task, Turn } from "./task.js";
 
 /*
@@ -62,7 +65,9 @@ export class RisingLooks implements Task {
   async lookPastRung(result: CheckResult, bounds: Bounds): Promise<CheckResult> {
     const { bounded, cut } = result;
     if (bounded?.rung === undefined || cut) return result;
-    if (await this.#lookPast(this.#within(bounds), result, true)) return result;
+    // A rising loop has ever new states, so only a bound on numbers or a constraint can end a rung that has one.
+    if (!hasNumbers(bounded.rung.bounds) && bounded.rung.within === undefined) return result;
+    if (await this.#lookWithGuides(result, bounds)) return result;
     const { options, clock } = this.agenda;
     return { ...result, cut: cutOf(options, clock), bounded: { ...bounded, rung: { ...bounded.rung, loops: [] } } };
   }
@@ -82,39 +87,53 @@ export class RisingLooks implements Task {
     return rungs.within(bounds, { base: model, watched: [], probed: [] }).model;
   }
 
-  /**
-   * Returns false if it was stopped before it had done its work.
-   *
-   * @param needsGuides true if no variant has been searched for lassos
-   */
-  async #lookPast(model: Outline, result: CheckResult, needsGuides = false): Promise<boolean> {
-    const { status, claims } = result;
-    if (status === "fails" && !this.agenda.options.continue) return true;
-    const search = this.#start(model, (claim) => claims[claim + 1]?.status === "undecided");
+  async #lookPast(model: Outline, result: CheckResult): Promise<void> {
+    const search = this.#startAfter(model, result);
+    if (search !== undefined) await this.#sample(search);
+  }
+
+  /** Returns false if it was stopped before it had done its work. */
+  async #lookWithGuides(result: CheckResult, bounds: Bounds): Promise<boolean> {
+    const { options, clock } = this.agenda;
+    const model = this.#within(bounds);
+    const search = this.#startAfter(model, result);
     if (search === undefined) return true;
-    const [budget, pace] = [WORK_PAST_CONSTRAINTS * search.claims.length, pacer()];
-    while (!search.isOver && search.work < budget) {
-      if (!this.#isWanted) return false;
-      await this.#look(search);
-      await pace();
+    // The variant of a large rung takes far longer than the first sample, which finds most loops.
+    if (result.counts.states > PAST_CONSTRAINTS.large.budget && this.#isWanted) await this.#look(search);
+    if (search.isOver || !this.#isWanted) return search.isOver;
+    const claims = search.claims.map((claim) => claimOf(claim, model).name);
+    // A variant drops each limit that follows one on numbers, so those stay only if some numbers keep their values.
+    const unlimited = this.#within({ messages: bounds.messages, lists: bounds.lists });
+    const hasAllNumbers = stampVariantOf(unlimited, claims)?.kept.length === 0;
+    const attempts = new Attempts(hasAllNumbers ? unlimited : model, { ...options, claims, maySeekBugs: true }, clock);
+    const { budget, effort } = PAST_CONSTRAINTS.small;
+    const allowance = { budget: budget + result.counts.states, effort, continue: true };
+    const trial = present(attempts.trials[0]);
+    const coarse = await attempts.search(trial, trial.make(effort), result, allowance);
+    if (hasAllNumbers && coarse) search.claims = search.claims.filter((claim) => !hasNoLasso(coarse, claim));
+
+    // The samples come before the guides, because they give shorter traces.
+    await this.#sample(search);
+    if (search.claims.length > 0 && attempts.lassos.size > 0 && this.#isWanted) {
+      trial.last = await attempts.refine(trial, coarse, result, allowance);
+      await attempts.seekExactLassos(trial, result, allowance);
+      for (const lasso of attempts.lassos) this.lassos.add(lasso);
     }
-    if (!needsGuides || search.claims.length === 0) return true;
-    // The samples come first, because they cost less and give shorter traces.
-    if (this.#isWanted) await this.#seekGuides(model, result);
     while (this.lassos.size > 0 && search.claims.length > 0 && this.#isWanted) await this.#look(search);
     return search.claims.length === 0 || this.#isWanted;
   }
 
-  /** Adds the lassos of the variant that renumbers what the constraints of a model limit. */
-  async #seekGuides(model: Outline, result: CheckResult): Promise<void> {
-    const attempts = new Attempts(model, { ...this.agenda.options, maySeekBugs: true }, this.agenda.clock);
-    const { budget, effort } = PAST_CONSTRAINTS.small;
-    const allowance = { budget: budget + result.counts.states, effort, continue: true };
-    const [trial] = attempts.trials;
-    if (trial?.make(effort) === undefined) return;
-    trial.last = await attempts.searchVariant(trial, result, allowance);
-    await attempts.seekExactLassos(trial, result, allowance);
-    for (const lasso of attempts.lassos) this.lassos.add(lasso);
+  #startAfter(model: Outline, { status, claims }: CheckResult): HangSearch | undefined {
+    if (status === "fails" && !this.agenda.options.continue) return undefined;
+    return this.#start(model, (claim) => claims[claim + 1]?.status === "undecided");
+  }
+
+  async #sample(search: HangSearch): Promise<void> {
+    const [budget, pace] = [WORK_PAST_CONSTRAINTS * search.claims.length, pacer()];
+    while (!search.isOver && search.work < budget && this.#isWanted) {
+      await this.#look(search);
+      await pace();
+    }
   }
 
   get #isAllowed(): boolean {
@@ -144,4 +163,11 @@ export class RisingLooks implements Task {
     if (found !== undefined) this.agenda.found({ ...found, remarks: [] }, HANGS);
     return search.work - work;
   }
+}
+
+/** True if no fair loop of the variant violates the property, and only the constraints of its spec have cut it. */
+function hasNoLasso({ found, variant }: Renumbered, claim: number): boolean {
+  const isReal = ({ name }: { name: string }): boolean => variant.real.constraints.some((each) => each.name === name);
+  const isComplete = found.exact && found.faults.length === 0 && found.constraints.every(isReal);
+  return isComplete && isUnrefutedInside(present(found.claims[claim + 1]));
 }

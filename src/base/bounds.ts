@@ -101,3 +101,7 @@ export function leastEnough(tooLow: number, enough: number, isEnough: (bound: nu
   }
   return high;
 }
+
+export function hasNumbers({ numbers, counters }: Bounds): boolean {
+  return (numbers ?? counters) !== undefined;
+}

@@ -1,4 +1,4 @@
-import { type Bounds, listAxes } from "../../base/bounds.js";
+import { type Bounds, hasNumbers, listAxes } from "../../base/bounds.js";
 import { present } from "../../base/present.js";
 import type { Clock } from "../../check/clock.js";
 import type { InternalOptions } from "../../check/options.js";
@@ -12,7 +12,7 @@ import { languageOf } from "../../languages.js";
 import { withFinder, withNewFailures } from "../finds.js";
 import { carryRemarks } from "../renumbering/doubts.js";
 import { stampVariantOf } from "../renumbering/trial.js";
-import { COSTS } from "../work.js";
+import { COSTS, SHORT } from "../work.js";
 import { Climb, type Ground, isViolated } from "./climb.js";
 import { listRemarksOfRung, withDoubtsWithin, withoutMarks } from "./findings.js";
 import { RealNumbers } from "./real-numbers.js";
@@ -33,10 +33,6 @@ export const RUN_IN_BOUNDS = "a run within bounds";
 const NO_INDUCTION = "a search within bounds checks no inductive step";
 const NEEDS_NUMBERS = "it needs the true numbers, so bound `numbers` too";
 const WITHIN_BOUNDS = "only states within bounds were visited";
-
-function hasNumbers({ numbers, counters }: Bounds): boolean {
-  return (numbers ?? counters) !== undefined;
-}
 
 function withWitness(claim: ClaimResult, climb: Climb | undefined): ClaimResult {
   const isOpen = claim.kind === "reachable" && claim.status === "undecided";
@@ -59,7 +55,7 @@ export class Ladder {
   /**
    * Checks one rung, or climbs until a limit. Returns undefined if the spec needs no bounds.
    *
-   * @param beforeEndless may return a result in place of a rung whose numbers are neither bounded nor renumbered
+   * @param beforeEndless may return a result in place of a rung that may be endless, because it has no bound on numbers
    */
   async checkAlone(
     wanted: Bounds | true,
@@ -76,10 +72,17 @@ export class Ladder {
       if (this.#renumbered.rung || this.#renumbered.latest?.found.cut)
         return this.#checkedRenumbered(this.#renumbered, variant, wanted);
     }
-    const early = needsVariant ? await beforeEndless?.(wanted) : undefined;
-    if (early) return early;
     const plain = new Climb(ground, wanted === true ? ground.rungs.lowest : wanted, wanted !== true);
     this.#plain = plain;
+    const seemsFinite = variant?.kept.length === 0 && this.#renumbered === undefined;
+    while (seemsFinite && !plain.turns.isOver && plain.work < SHORT) await this.takeTurn();
+    const hasEnded = plain.latest !== undefined && plain.latest.found.cut === undefined;
+    const early = needsVariant && !hasEnded ? await beforeEndless?.(wanted) : undefined;
+    if (early) {
+      this.#isClosed = true;
+      await plain.turns.finish();
+      return early;
+    }
     const isCovered = (): boolean => this.#renumbered?.end === "top" && this.#coversClaims();
     while (!plain.turns.isOver && !isCovered()) await this.takeTurn();
     if (wanted === true) await this.close();

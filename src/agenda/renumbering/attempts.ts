@@ -53,7 +53,11 @@ export class Attempts {
 
   /** Returns undefined unless the spec is shown to be endless. `size`: that of the real search. */
   async searchVariant(trial: Trial, size: RealSearch, allowance: Allowance): Promise<Renumbered | undefined> {
-    const coarse = await this.#search(trial, trial.variant, size, allowance);
+    return this.refine(trial, await this.search(trial, trial.variant, size, allowance), size, allowance);
+  }
+
+  /** Searches the finer variant if the coarse one fails. */
+  async refine(trial: Trial, coarse: Renumbered | undefined, size: RealSearch, allowance: Allowance) {
     if (coarse?.found.status !== "fails" || trial.isFiner) return coarse;
     // The failure may come from a gap that counts as wide, although the real one stays small.
     const spent = coarse.found.seconds;
@@ -61,7 +65,7 @@ export class Attempts {
     const variant = { ...coarse.variant, model: coarse.variant.finerModel() };
     trial.isFiner = variant.model === coarse.variant.model;
     if (trial.isFiner) return coarse;
-    const finer = await this.#search(trial, variant, size, { ...allowance, seconds });
+    const finer = await this.search(trial, variant, size, { ...allowance, seconds });
     const isStopped = this.isStopped || allowance.signal?.aborted;
     if (finer === undefined) return isStopped ? undefined : coarse;
     const found = { ...finer.found, seconds: spent + finer.found.seconds };
@@ -77,10 +81,10 @@ export class Attempts {
     if (!this.options.maySeekBugs || !last?.found.claims.some(({ trace }) => trace?.loop)) return;
     const model = last.variant.withoutGuesses?.();
     const unlogged = { engine: size.engine, counts: size.counts };
-    if (model) await this.#search(trial, { ...last.variant, model }, unlogged, { ...allowance, continue: true });
+    if (model) await this.search(trial, { ...last.variant, model }, unlogged, { ...allowance, continue: true });
   }
 
-  async #search(
+  async search(
     trial: Trial,
     variant: StampVariant | undefined,
     size: RealSearch,

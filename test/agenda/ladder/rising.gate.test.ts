@@ -1,7 +1,8 @@
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
 import { listUnmet } from "../../../src/check/expectations.js";
+import { RisingLoops } from "../../../src/check/hangs/rising-loops.js";
 import type { InternalOptions } from "../../../src/check/options.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
@@ -22,6 +23,8 @@ const starving = (fairness: string, guard = "true") => `spec Starvation
   ${fairness} action Job { when not urgent and not served  served := true }
   property Served: eventually served
 `;
+
+const finite = starving("fair", "id < 2").replace("when served  id += 1", "when served  skip");
 
 async function test(spec: string, bounds: string, options: InternalOptions = {}) {
   const model = modelOf(`${spec}model m { bounded ${bounds}  holds Served }`);
@@ -53,6 +56,23 @@ it.each([
   ["the loop only begins outside the bounds", starving("fair", "level == 9")],
 ])("a model passes if %s", async (_, spec) => {
   expect((await test(spec, "messages 1, numbers 3")).unmet).toEqual([]);
+});
+
+it.each([
+  ["a variant has no lasso", starving("strongly fair"), "messages 1, numbers 3"],
+  ["no bound on numbers cuts the rung", finite, "messages 1, numbers 9"],
+  ["the rung ends without a bound on numbers", finite, "messages 1"],
+])("no sample is taken if %s", async (_, spec, bounds) => {
+  const seek = vi.spyOn(RisingLoops.prototype, "seek");
+  onTestFinished(() => seek.mockRestore());
+  expect((await test(spec, bounds)).unmet).toEqual([]);
+  expect(seek).not.toHaveBeenCalled();
+});
+
+it("a variant rules out no loop of a number that it does not renumber", async () => {
+  const other = "var tick: int = 0  action Tick { tick += 1 }\n";
+  const { result } = await test(starving("fair", "id mod 2 < 2") + other, "messages 1, numbers 3");
+  expect(result.claims[1]?.trace?.loop?.rising?.rises).toEqual([{ variables: ["id"], by: 2 }]);
 });
 
 it("a model does not pass if the check is stopped after its rung", async () => {
