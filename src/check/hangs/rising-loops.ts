@@ -157,7 +157,10 @@ export class RisingLoops<S> implements LoopSource<S> {
       const start = starts.find(isEqual) ?? raised.find((each) => this.close(states, each));
       // Once the rule accepts some rounds, all later ones would get the same answer.
       if (start !== undefined) return offer({ states, start });
-      if (raised.length === 0 && starts.length === ROUNDS.length) break;
+      if (starts.length < ROUNDS.length) continue;
+      if (raised.length === 0) break;
+      // This test reads the whole path, so it runs only once.
+      if (starts.at(-1) === guide.start && starts.every((start) => this.#rule.hasLeftEarly({ states, start }))) break;
     }
     return false;
   }

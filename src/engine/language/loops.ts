@@ -35,6 +35,8 @@ export interface RisingRule<S> {
    * predicates. Only later rounds may leave a constraint, and only one on a number that rises.
    */
   risingOf(loop: RealLoop<S>): Omit<Rising, "to"> | undefined;
+  /** True if the path has left a constraint so that no further rounds of this length can satisfy the rule. */
+  hasLeftEarly(loop: RealLoop<S>): boolean;
   /** True if `last` is `first` with higher numbers, of which none catches up. Further rounds may satisfy the rule. */
   isRaised(first: S, last: S): boolean;
   distance(one: S, other: S): Distance;

@@ -86,6 +86,13 @@ class StampRule implements RisingRule<State> {
     return { rises, ...(leaves.length > 0 && { leaves }) };
   }
 
+  hasLeftEarly(loop: RealLoop<State>): boolean {
+    return this.model.constraints.some((constraint) => {
+      const outside = loop.states.findIndex((state) => !this.#isInside(constraint, state));
+      return outside >= 0 && !this.#isInLaterRound(loop, outside);
+    });
+  }
+
   isRaised(first: State, last: State): boolean {
     const [before, after] = [this.#partsOf(first), this.#partsOf(last)];
     return thresholdsOfAmounts(before, after, () => [before], this.#gapless) !== undefined;
