@@ -2,25 +2,18 @@ import { describe, expect, it } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
 import type { InternalOptions } from "../../src/check/options.js";
-import { compareModel } from "../../src/check/test-answer.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { compileTla } from "../../src/languages/tla/index.js";
 import { adviseOnSize } from "../../src/report/advice/large-search.js";
-import { describeUnfinishedTest } from "../../src/report/advice/unfinished-test.js";
 import { plain } from "../../src/report/style.js";
 import { wrapBriefly } from "../../src/report/verdict/basis.js";
 import { formatVerdictLines } from "../support/reports.js";
 import { modelOf } from "../support/spec.js";
+import { interruptAt, rounds } from "./next-step.js";
 import { obeySymmetry } from "./obey-symmetry.js";
 
 /* Obeys each `Next:` on a right spec and on its faulty twin. The bug stays visible, or the result is no plain Holds. */
-
-/** Interrupts a check in the first pause after so many states. */
-function interruptAt(states: number): InternalOptions {
-  const interrupt = new AbortController();
-  return { signal: interrupt.signal, onPause: ({ counts }) => counts.states >= states && interrupt.abort() };
-}
 
 /** Returns the last line of advice. Requires a report that fits its limits. */
 async function nextAfter(model: Outline, options: InternalOptions): Promise<string> {
@@ -44,14 +37,6 @@ type P = 1..3
 var inside: set of P = {}
 process Q(p in P) { test: when inside == {}  ${isFaulty ? "enter:" : ""} inside += {p}  leave: inside -= {p} }
 invariant Alone: size(inside) <= 1`;
-
-/** Endless, and no variant decides it. The faulty twin forgets its lead in round 40. */
-const rounds = (isFaulty: boolean) => `spec Rounds  var round: int = 0  var heard: set of int = {}
-channel air of int, lossy
-action Rise { round := ${isFaulty ? "if round mod 41 == 40 then 0 else" : ""} round + 1 }
-action Call { send round to air }
-action Hear { receive r from air  heard += {r} }
-invariant NotAhead: forall r in heard: r <= round`;
 
 function tla(isFaulty: boolean, constraint = ""): Outline {
   const text = `---- MODULE M ----\nEXTENDS Naturals\nVARIABLE n\nInit == n = 0\nNext == n' = n + 1
@@ -120,35 +105,4 @@ describe.each([false, true])("with a bug: %s", (isFaulty) => {
     expect(await nextAfter(tla(isFaulty), { maxStates: 200 })).toMatch(/^Next: If numbers .* `CONSTRAINT`/);
     expect(isPlainHolds(await check(tla(isFaulty, "CONSTRAINT Small")))).toBe(false);
   });
-
-  it.each([
-    ["whose token grows by deliveries alone", "action Pass { receive t from c  send t + 1 to c }", ""],
-    ["under `memory`", "process P { a: receive t from c  send t + 1 to c  goto a }", "memory sequential"],
-  ])("the line that a long test advises ends a spec %s, without *holds*", async (_, pass, memory) => {
-    const text = (line: string) => `spec Ring  channel c of int  var isOn: bool = false  done when true
-      action Start { when not isOn  isOn := true  send 0 to c }  ${pass}
-      invariant Plain: forall t in range(c): t mod 1000000 != ${isFaulty ? 999_999 : -1}
-      model m { ${memory}  ${line}  holds Plain }`;
-    const model = modelOf(text(""));
-    const tested = present(model.chosen);
-    const cut = await check(model, { continue: true, tested, ...interruptAt(2000) });
-    const line = present(/`(bounded .*?)`/.exec(describeUnfinishedTest(cut, model, tested).join())?.[1]);
-    const bounded = modelOf(text(line.replaceAll(" N", " 3")));
-    const result = await check(bounded, { continue: true, tested: bounded.chosen });
-    expect([result.status, result.cut]).toEqual(["incomplete", undefined]);
-    expect(compareModel(result, present(bounded.chosen)).failures).toEqual([]);
-  });
-});
-
-it("a long check says in one sentence what its searches have covered, and a long test names their bounds", async () => {
-  const model = modelOf(rounds(false));
-  const result = await check(model, { seed: 0, ...interruptAt(250_000) });
-  const lines = formatVerdictLines(result, plain);
-  expect(lines.join("\n")).toMatch(
-    /^Incomplete: interrupted after .*, at [\d,]+ states and depth \d+\.\nNo violation of NotAhead in any run\n {2}with /,
-  );
-  expect(lines).toContain("Events: Rise and Call.");
-  expect(lines).toContain("Other runs may have a bug. Deadlock is not covered.");
-  expect(formatVerdictLines(result, plain, { isFull: true }).join()).toContain("That search is complete");
-  expect(describeUnfinishedTest(result, model, undefined).join()).toMatch(/the line `bounded \w+ \d+/);
 });

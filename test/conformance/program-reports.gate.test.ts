@@ -1,44 +1,17 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { checkProgram, type ProgramOptions } from "../../src/conformance/check-program.js";
+import type { ProgramOptions } from "../../src/conformance/check-program.js";
 import { Child } from "../../src/conformance/child.js";
 import { notStarted } from "../../src/conformance/errors.js";
 import { temporaryFolder } from "../support/files.js";
-import { textOf } from "../support/models.js";
 import { modelOf } from "../support/spec.js";
+import { dial, FOLDER, inFolder, test } from "./program-reports.js";
 import { moduleOf, reportOn } from "./support.js";
-
-const FOLDER = "test/conformance/programs";
-const specOf = (name: string) => modelOf(textOf(`${FOLDER}/${name}.steps`));
-const dial = specOf("dial");
-
-function test(name: string, options: Partial<ProgramOptions> = {}) {
-  const command = ["python3", `${FOLDER}/${name}.py`];
-  return checkProgram(specOf(name), { command, typed: [], timeout: 600, ...options });
-}
-
-/** Returns a command that runs in a new folder. */
-function inFolder(...words: string[]): string[] {
-  return ["sh", "-c", 'cd "$0" && exec "$@"', temporaryFolder(), ...words];
-}
 
 describe("a late bug is found and shortened", () => {
   it("in a counter", async () => {
     expect((await test("bulb")).failure?.replay).toEqual(Array(8).fill("Flip"));
-  });
-
-  it("in a pool, to 39 leaks and two more calls, or one more of each", async () => {
-    const { failure, report } = await test("pool");
-    expect([80, 81]).toContain(failure?.replay.length);
-    expect(report).toContain("IndexError: pop from empty list");
-  });
-
-  it("in a position that wraps around, to little more than 257 items that come and go", async () => {
-    const { replay = [] } = (await test("ring")).failure ?? {};
-    expect(replay.length).toBeGreaterThan(500);
-    expect(replay.length).toBeLessThan(520);
-    expect((await test("ring", { replay })).status).toBe("fails");
   });
 });
 
@@ -60,25 +33,6 @@ it("a crash that keeps the next process from starting is reported as it was", as
   const report = await reportOn(dial, [], { command });
   expect(report).toMatch(/after 3 steps.*could not start.*the real bug.*--replay Up --replay Up --replay Down/s);
   expect(report).not.toContain("FileExistsError");
-});
-
-it.each([
-  [
-    "another crash in the same step",
-    'if "Down" in line and os.path.exists("lock"): raise OSError("a lock")',
-    "another way",
-  ],
-  ["a violation of the protocol", 'if os.path.exists("lock"): print("a lock", flush=True)', "could not start"],
-])("a crash is not replaced by %s", async (_, sequel, note) => {
-  const script = `import json, os, sys
-for line in sys.stdin:
-    r = json.loads(line)
-    ${sequel}
-    if "Down" in line and n == 2: open("lock", "w"); raise IndexError("the real bug")
-    n = 0 if "start" in r else n + (1 if r["action"] == "Up" else -1)
-    print(json.dumps({"id": r["id"], "state": {"n": n}}), flush=True)`;
-  const report = await reportOn(dial, [], { command: inFolder("python3", "-c", script) });
-  expect(report).toMatch(new RegExp(`^fails\n.*after 3 steps.*${note}.*\\| IndexError: the real bug\n`, "s"));
 });
 
 it("an action that no state enables makes the test undecided", async () => {

@@ -7,7 +7,7 @@ import { describePackage } from "./packed.js";
 
 needs("command", "library", "validators", "declarations", "page", "explorer", "manual");
 
-describePackage(root, []);
+describePackage(root, [], "examples/bakery");
 
 it("`npm link` puts the command on the PATH, as README says", () => {
   expect(readFileSync(join(root, "README.md"), "utf8")).toContain("`npm link`");

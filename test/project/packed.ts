@@ -52,8 +52,12 @@ export function npx(context: TestContext, cwd: string, ...args: string[]): strin
   return succeed(context, cwd, "npx", "--no-install", "everystep", ...args);
 }
 
-/** Packs a built clone, and uses the package in another project, also with these releases of Node. */
-export function describePackage(clone: string, releases: readonly string[]): void {
+/**
+ * Packs a built clone, and uses the package in another project, also with these releases of Node.
+ *
+ * @param examples a part of the path of the examples to check
+ */
+export function describePackage(clone: string, releases: readonly string[], examples = ""): void {
   describe("packed and installed elsewhere", () => {
     const elsewhere = temporaryFolder(afterAll);
     const write = (name: string, text: string) => writeFileSync(join(elsewhere, name), text);
@@ -108,7 +112,7 @@ export function describePackage(clone: string, releases: readonly string[]): voi
       expect(npx(context, elsewhere, "--version")).toBe(`${version}\n`);
     });
 
-    it.for([
+    const verdicts = [
       ["examples/dijkstra.steps", 0, /^Holds: .*\n218 states/m],
       ["examples/bakery.steps", 0, /✓ Served .*^Holds however large `number` grows\.$/ms],
       ["examples/clocks.steps", 0, /^Holds: .*\n7,446 states/m],
@@ -118,12 +122,17 @@ export function describePackage(clone: string, releases: readonly string[]): voi
       ["examples/clocks.steps --model lazy", 1, /ClockCondition fails after 2 steps/],
       ["examples/byzantine.steps --model three", 1, /Obedience fails after 4 steps/],
       ["specs/dijkstra.steps --model as_promised", 0, /^Holds: .*\n410 states/m],
-    ] as const)("checks its own %s", ([args, status, verdict], context) => {
-      needsPackage(context);
-      const words = `check node_modules/everystep/${args} --strict`.split(" ");
-      const outcome = run("npx", ["--no-install", "everystep", ...words], { cwd: elsewhere });
-      expect(outcome).toMatchObject({ status, stdout: expect.stringMatching(verdict) });
-    });
+    ] as const;
+
+    it.for(verdicts.filter(([args]) => args.includes(examples)))(
+      "checks its own %s",
+      ([args, status, verdict], context) => {
+        needsPackage(context);
+        const words = `check node_modules/everystep/${args} --strict`.split(" ");
+        const outcome = run("npx", ["--no-install", "everystep", ...words], { cwd: elsewhere });
+        expect(outcome).toMatchObject({ status, stdout: expect.stringMatching(verdict) });
+      },
+    );
 
     it("proves a claim with the solver that came with it", (context) => {
       needsPackage(context);

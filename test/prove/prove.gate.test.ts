@@ -6,7 +6,6 @@ import { Deadline } from "../../src/prove/deadline.js";
 import type { ProofOptions } from "../../src/prove/options.js";
 import { Problem } from "../../src/prove/problem.js";
 import { prove } from "../../src/prove/prove.js";
-import type { ProofResult } from "../../src/prove/result.js";
 import { plain } from "../../src/report/style.js";
 import { formatProof } from "../support/proof-reports.js";
 import { AMPLE_SECONDS, testSolver } from "./support.js";
@@ -123,20 +122,6 @@ describe("prove", () => {
     expect(formatProof(await proofOf(lines, options), { style: plain, source })).toMatch(headline);
   });
 
-  it("finds lemmas that can be pasted, and shows the counterexample that they exclude", async () => {
-    const lines = [...SUM, "invariant X: x >= 0"];
-    const partial: ProofResult[] = [];
-    const { claims, lemmas } = await proofOf(lines, { onProgress: ({ result }) => partial.push(result) });
-    const states = [{ values: [0, -1, false] }, { values: [-1, 0, false] }];
-    const counterexample = { relevant: [0, 1], trace: { arbitrary: true, states } };
-    expect(claims).toMatchObject([{ status: "proved", usesLemmas: true, counterexample }]);
-    expect(partial.at(-1)).toMatchObject({
-      errors: { status: "proved" },
-      claims: [{ status: "undecided", counterexample }],
-    });
-    expect(provedIn(...lines, lemmas?.text ?? "")).toEqual(["X", "Reason"]);
-  });
-
   it("reports lemmas as conjectures if the absence of errors is undecided", async () => {
     const steps = ["action Up { when y < 200  x := x + y  y := y + 1 }", "action Test { assert x != 1000 }"];
     const lines = ["var x: int = 0", "var y: int = 0", ...steps, "invariant X: x >= 0"];
@@ -162,22 +147,9 @@ describe("prove", () => {
     expect(claims[0]?.trace?.states).toHaveLength(301);
   });
 
-  it("refutes at the size that the solver names", async () => {
-    const constants = ["const N = 2", "const Last = N - 1", "const Step = 1"];
-    const lines = [...constants, "var x: int = 0", "action Up { when x <= Last  x := x + Step }"];
-    const result = await proofOf([...lines, "invariant Few: x < 40", "invariant Within: x <= N"], { every: "N" });
-    expect(result.claims).toMatchObject([{ status: "fails", size: 40 }, { status: "proved" }]);
-    expect(result.constants).toEqual([{ name: "Step", value: 1 }]);
-  });
-
   it("proves an inductive invariant only without support", async () => {
     const { claims } = await proofOf([...SUM, "inductive invariant X: x >= 0", "inductive invariant Y: y >= 0"]);
     expect(claims).toMatchObject([{ status: "undecided", counterexample: { relevant: [0, 1] } }, { status: "proved" }]);
-  });
-
-  it("returns to cells for the sum of a short sequence", async () => {
-    const put = "var q: seq of int = []  var n: int = 0  action Put { when n < 6  n := n + 1  q := append(q, 1) }";
-    expect((await proofOf([put, "invariant I: sum(q[i] for i in domain(q)) <= 6"])).status).toBe("proved");
   });
 
   it("does not assume the room for an inductive invariant", async () => {

@@ -4,25 +4,8 @@ import { present } from "../../src/base/present.js";
 import { lengthOf } from "../../src/check/outcome/trace.js";
 import { hasRemark } from "../../src/engine/remark.js";
 import { adviseOnSize } from "../../src/report/advice/large-search.js";
-import { folderWith } from "../cli/specs.js";
-import { everystep, needs } from "../support/command.js";
 import { checkBoth, modelOf, statuses } from "../tla/packed/modules.js";
-
-/** The view hides `tries`, which a guard reads. */
-const retry = (last: string, rest = "") => `VARIABLES a, tries, bad
-Init == a = 0 /\\ tries = 0 /\\ bad = FALSE
-Next == \\/ a' = (a + 1) % 3 /\\ UNCHANGED <<tries, bad>>
-        \\/ tries < ${last} /\\ tries' = tries + 1 /\\ UNCHANGED <<a, bad>>
-        \\/ tries = 2 /\\ bad' = TRUE /\\ UNCHANGED <<a, tries>>
-View == <<a, bad>>
-Safe == ~bad
-Small == a < 3
-${rest}`;
-
-const SAFE = "VIEW View INVARIANT Safe";
-const SMALL = "VIEW View INVARIANT Small";
-const accepting = (claim: string) => `\n\\* @everystep holds ${claim} within View\n`;
-const ENDLESS = "tries + 1";
+import { accepting, ENDLESS, retry, SAFE, SMALL } from "./inexact-views.js";
 
 describe("the search without a view", () => {
   it.each(["", accepting("Safe")])("finds the violation that the view hides, and keeps the counts", async (comment) => {
@@ -78,33 +61,6 @@ describe("the search without a view", () => {
     await check(modelOf(body, "VIEW View INVARIANT Told", { onPrint: (line) => lines.push(line) }));
     expect(lines).toEqual(["0", "1", "2"]);
   });
-
-  it("gives up a log that grows with each step", async () => {
-    const body = "VARIABLES x, log Init == x = 0 /\\ log = <<>> View == x Next == Len(log) >= 0 /\\ x' = x /\\";
-    const { status, remarks } = await check(modelOf(`${body} log' = Append(log, x)`, "VIEW View"));
-    expect(status).toBe("incomplete");
-    expect(remarks).toContainEqual(expect.objectContaining({ message: expect.stringMatching(/after \d,\d+ states/) }));
-  });
-});
-
-describe("the budget of that search", () => {
-  const noteOf = async (body: string, config: string) =>
-    (await check(modelOf(body, config))).remarks.find(({ code }) => code === "search without view")?.message;
-
-  it("grows with the first search", async () => {
-    const body = retry("2").replace("% 3", "% 110000").replace("tries = 2", "tries = 2 /\\ a = 50000");
-    const { status, counts } = await check(modelOf(body.replace("tries < 2", "a = 0 /\\ tries < 2"), SAFE));
-    expect([status, counts.states]).toEqual(["fails", 110_000]);
-  });
-
-  it.each([
-    ["an invariant", "INVARIANT Wide"],
-    ["a property", "PROPERTY Often"],
-  ])("counts the work of %s", async (_, claim) => {
-    const body = `VARIABLES x, n Init == x = 0 /\\ n = 0 Next == x' = 1 - x /\\ n' = n + 1 View == x
-      Wide == \\A i, j, k \\in 1..n : i + j + k > x  Often == []<>Wide`;
-    expect(await noteOf(body, `VIEW View ${claim}`)).toMatch(/cut off after 1?\d\d states/);
-  });
 });
 
 describe("if that search does not end", () => {
@@ -149,26 +105,5 @@ describe("if that search does not end", () => {
     const { status, claims } = await checkBoth(modelOf(retry(ENDLESS), SMALL + accepting("Small")), limited);
     expect(status).toBe("holds");
     expect(claims).toMatchObject(Array(2).fill({ status: "holds within", within: ["View"] }));
-  });
-});
-
-describe("the command", () => {
-  needs("command");
-  const statusOf = (command: string, config: string) => {
-    const module = `---- MODULE M ----\nEXTENDS Naturals\n${retry(ENDLESS)}\n====`;
-    const cwd = folderWith({ "M.tla": module, "M.cfg": `INIT Init NEXT Next ${config}` });
-    return everystep([command, command === "tlc" ? "M.tla" : "M.cfg"], { cwd }).status;
-  };
-
-  it.each([
-    ["check", SMALL, 3],
-    ["check", SMALL + accepting("Small"), 0],
-    ["test", `${SMALL}\n\\* @everystep holds Small`, 3],
-    ["test", `${SMALL}${accepting("Small")}\\* @everystep states 3`, 0],
-    ["test", SAFE + accepting("Safe"), 1],
-    ["test", `${SAFE}\n\\* @everystep fails Safe in 3 steps`, 0],
-    ["tlc", SAFE, 0],
-  ])("%s with %j has the status %i", (command, config, status) => {
-    expect(statusOf(command, config)).toBe(status);
   });
 });

@@ -6,9 +6,9 @@ import { COLUMNS } from "./columns.js";
 import { ANSWERS, compareInterfaces } from "./compare.js";
 import { ROWS } from "./rows.js";
 
-/* The gate tries one row for each thing that `decide` does, and keeps the table complete. The slow file has all rows. */
+/* The gate tries one row in each interface, and keeps the table complete. The slow file has all rows. */
 
-compareInterfaces(ROWS.filter(({ name }) => /TLA\+: (a value that fails|an algorithm that fails)|a prime/.test(name)));
+compareInterfaces(ROWS.filter(({ name }) => name === "steps: a prime without effect"));
 
 const SOURCE = projectFiles().filter((path) => /^(src|explorer)\/.*\.tsx?$/.test(path) && !path.includes("/test/"));
 const importersOf = (target: RegExp) =>

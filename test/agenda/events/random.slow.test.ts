@@ -7,3 +7,8 @@ it("a search by events says what a plain search of its sentence finds, on many r
   const tally = await compareSpecs(Number(SEED), Number(SPECS));
   expect((tally.equal ?? 0) + (tally.covered ?? 0)).toBeGreaterThan(Number(SPECS) / 4);
 }, 3_600_000);
+
+it("a search by events says what a plain search of its sentence finds, on some random specs", async () => {
+  const { equal = 0, covered = 0 } = await compareSpecs(1, 20);
+  expect(Math.min(equal, covered)).toBeGreaterThan(1);
+});

@@ -1,17 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
 import { startClock } from "../../../src/check/clock.js";
 import type { InternalOptions } from "../../../src/check/options.js";
-import type { Outline } from "../../../src/engine/outline.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { describeAttempt, describeResuming } from "../../../src/report/remarks/renumbering.js";
-import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
-import { restored, type Saved } from "../../support/checkpoints.js";
-import { useCountingClock } from "../../support/clock.js";
 import { textOf } from "../../support/models.js";
 import { checkThenWalk } from "../../support/random-runs.js";
 import { modelOf } from "../../support/spec.js";
+import { BAKERY, CLOCKS } from "./record.js";
 
 const SHOP = `spec Shop
   var drawn: int = 0
@@ -20,12 +16,6 @@ const SHOP = `spec Shop
   action Serve { when served < drawn  served += 1 }
   invariant InTurn: served <= drawn
 `;
-const CLOCKS = `spec Clocks  type Node = 1..6
-  var clock: Node -> int = [_: 0]
-  var seen: Node -> int = [_: 0]
-  action Tick(n in Node) { clock[n] += 1 }
-  action Hear(n, m in Node) { when n != m  seen[n] := clock[m]  clock[n] := max(clock[n], clock[m]) + 1 }
-  invariant Later: forall n in Node: seen[n] <= clock[n]`;
 const GAP = `spec Gap  var a: int = 0  var b: int = 10  var turn: 0..9 = 0
   action Go { if turn < 5 { a += 1 } else { b += 1 }  turn := (turn + 1) mod 10 }
   invariant Apart: a < b`;
@@ -38,7 +28,6 @@ const MINUTES = `spec Minutes  var tick: 0..99 = 0  var second: 0..59 = 0  var m
     tick := (tick + 1) mod 100
     if tick == 0 { if second == 59 { second := 0  minute += 1 } else { second += 1 } }
   }`;
-const BAKERY = textOf("bench/models/renumbering/as_printed.steps").replace("N = 2", "N = 3");
 
 /** Ends the search as a time limit does, after the pause with the first attempt. */
 function checkOneAttempt(text: string): Promise<CheckResult> {
@@ -137,17 +126,6 @@ describe("a search that is cut off records that renumbering", () => {
   });
 });
 
-it("a long search says that renumbering still runs", async () => {
-  const stop = new AbortController();
-  let interim: CheckResult | undefined;
-  const onInterim = (now: CheckResult): void => {
-    interim = now;
-    stop.abort();
-  };
-  await checkThenWalk(modelOf(`${CLOCKS}\nreachable Near: clock[1] == 1`), { signal: stop.signal, onInterim });
-  expect(interim?.renumberingAttempt?.outcome).toBe("running");
-});
-
 it.each([
   ["has no such numbers", "spec Dial  var n: 0..9999 = 0  action Up { n := (n + 1) mod 10000 }"],
   ["is finite", SHOP.replace("when drawn <", "when drawn < 900 and drawn <")],
@@ -155,43 +133,4 @@ it.each([
   const result = await check(modelOf(text), { maxStates: 500 });
   expect(result.cut).toBeDefined();
   expect(result).not.toHaveProperty("renumberingAttempt");
-});
-
-describe("a check in slices", () => {
-  /** Returns a function that runs the next slice. */
-  function slicesOf(model: Outline) {
-    let saved: Saved | undefined;
-    const keep = ({ head, pieces }: Snapshot): void => {
-      saved = { head: structuredClone(head), bytes: Buffer.concat([...pieces()]) };
-    };
-    return (seconds: number) =>
-      check(model, { seconds, keeper: { due: () => false, keep }, from: saved && restored(saved) });
-  }
-
-  it("gives all of its time to an attempt for which half was too little", async () => {
-    useCountingClock(1);
-    const slice = slicesOf(modelOf(BAKERY));
-    expect((await slice(0.65)).renumberingAttempt?.outcome).toBe("out of time");
-    expect((await slice(0.65)).renumbering?.growing).toEqual(["number"]);
-  });
-
-  it("says that they are too short, repeats no attempt in vain, and ends with the time that it names", async () => {
-    useCountingClock(1);
-    const slice = slicesOf(modelOf(BAKERY));
-    const results = [await slice(0.45), await slice(0.45), await slice(0.45)];
-    const [first, second, third] = results.map((each) => present(each.renumberingAttempt));
-    expect(second?.states).toBeGreaterThan(present(first?.states));
-    expect(third).toEqual(second);
-    expect(results[2]?.counts.states).toBeGreaterThan(1.5 * present(results[1]).counts.states);
-    expect(describeAttempt(present(results[2])).join()).toContain(`Try \`--time ${third?.seconds}s\``);
-    expect((await slice(present(third?.seconds))).renumbering?.growing).toEqual(["number"]);
-  });
-
-  it("gives the next variant its turn after one that no slice can finish", async () => {
-    useCountingClock(1);
-    const slice = slicesOf(modelOf(textOf("test/stored/182b76f8/specs/diaries.steps")));
-    expect((await slice(0.2)).renumberingAttempt?.variants).toEqual(["renumbering"]);
-    expect((await slice(0.05)).renumberingAttempt?.variants).toEqual(["renumbering"]);
-    expect((await slice(0.05)).renumberingAttempt?.variants).toEqual(["renumbering", "owners"]);
-  });
 });

@@ -1,81 +1,15 @@
-import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
 import { compile } from "../../../src/index.js";
-import { type Box, overlaps } from "../../../src/pictures/geometry.js";
-import { placeLetters, wayOf } from "../../../src/pictures/scene/roads.js";
-import { drawScene, type Scene, sceneOf, stageOf } from "../../../src/pictures/scene/scene.js";
-import { fontOf, widthOf } from "../../../src/pictures/scene/texts.js";
-import type { Shape } from "../../../src/pictures/space-time/shapes.js";
-import { PALETTE } from "../../../src/pictures/svg-file.js";
+import { sceneOf } from "../../../src/pictures/scene/scene.js";
 import { figureOf } from "../../../src/report/titled-traces.js";
-import { sceneOfFailure } from "./scenes.js";
-
-const read = (path: string) => readFileSync(new URL(path, import.meta.url), "utf8");
-
-/** Returns the boxes of the lines of text. */
-function textsOf({ tag, attributes, content }: Shape): readonly (Box & { readonly text: string })[] {
-  if (tag !== "text") return typeof content === "object" ? content.flatMap(textsOf) : [];
-  const runs = typeof content === "object" ? content : [{ attributes, content }];
-  const fonts = runs.map((run) =>
-    fontOf(Number(run.attributes["font-size"]), run.attributes["font-weight"] === "bold"),
-  );
-  const width = runs.reduce((sum, run, at) => sum + widthOf(String(run.content), present(fonts[at])), 0);
-  const { size } = present(fonts[0]);
-  const x = Number(attributes.x) + (attributes["text-anchor"] === "middle" ? 0 : width / 2);
-  return [
-    { x, y: Number(attributes.y) - 0.35 * size, width, height: size, text: runs.map((run) => run.content).join("") },
-  ];
-}
-
-function flawsOf(scene: Scene): readonly string[] {
-  const stage = stageOf(scene, { width: 960, height: 540 });
-  expect([stage.width, stage.height]).toEqual([960, 540]);
-  return scene.frames.flatMap((_, frame) => {
-    const { shapes, messages } = drawScene(stage, frame, PALETTE);
-    const texts = [...shapes, ...messages.map(({ shape }) => shape)].flatMap(textsOf);
-    const { letters, placed } = placeLetters(stage, frame);
-    const boxes = [...stage.cards, ...placed.map(({ box }) => box)];
-    const isOutside = ({ x, y, width, height }: Box) =>
-      Math.abs(x - 480) + width / 2 > 480 || Math.abs(y - 270) + height / 2 > 270;
-    const isUnseen = letters.some(
-      (letter) => letter.phase !== "past" && !placed.some((each) => wayOf(each) === wayOf(letter)),
-    );
-    return [
-      ...texts.flatMap((one, at) => (texts.slice(0, at).some((other) => overlaps(one, other)) ? one.text : [])),
-      ...texts.filter(isOutside).map(({ text }) => `outside: ${text}`),
-      ...(boxes.some((one, at) => isOutside(one) || boxes.slice(0, at).some((other) => overlaps(one, other)))
-        ? ["boxes"]
-        : []),
-      ...(isUnseen ? ["a road hides its messages"] : []),
-    ].map((flaw) => `${frame}: ${flaw}`);
-  });
-}
+import { flawsOf, read } from "./layout.js";
 
 describe("nothing in a scene overlaps or is cut off", () => {
-  it.each([2, 3, 4, 5, 6, 7])("with %i actors and crowded roads", async (count) => {
-    const model = present(compile(read("crowd.steps").replace("N = 3", `N = ${count}`)).model);
-    const { trace } = present(figureOf(await simulate(model, { runs: 1, steps: 20, seed: 1 })));
-    const scene = present(sceneOf(trace, model));
-    expect(scene.cards).toHaveLength(count);
-    expect(flawsOf(scene)).toEqual([]);
-  });
-
   it("with the rows of seven generals", async () => {
     const model = present(compile(read("../../../examples/seven_generals.steps"), { model: "one_round" }).model);
     const { trace } = present(figureOf(await simulate(model, { runs: 1, steps: 7, seed: 1 })));
     expect(flawsOf(present(sceneOf(trace, model)))).toEqual([]);
-  });
-
-  it.each([
-    ["byzantine", "three"],
-
-    ["rumour", "bored"],
-    ["partial_cut", "cut"],
-    ["partial_cut", "collisions"],
-  ])("in %s", async (name, model) => {
-    const scene = await sceneOfFailure(compile(read(`../../../examples/${name}.steps`), { model }), 1);
-    expect(flawsOf(present(scene))).toEqual([]);
   });
 });

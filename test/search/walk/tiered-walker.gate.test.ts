@@ -1,86 +1,21 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { valuesOfWalker } from "../../../src/check/growth/survey.js";
-import { withLowering } from "../../../src/check/simulation/lowered-walks.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
-import type { Outline } from "../../../src/engine/outline.js";
 import { engineFactoryOf, languageOf } from "../../../src/languages.js";
 import { CompiledWalker } from "../../../src/search/walk/compiled-walker.js";
 import { InterpretedWalker } from "../../../src/search/walk/interpreted-walker.js";
-import { Walk, type Walker, type WalkSettings } from "../../../src/search/walk/random-walk.js";
+import { Walk } from "../../../src/search/walk/random-walk.js";
 import type { FastWalker } from "../../../src/search/walk/simulation.js";
-import { walkCode } from "../../../src/search/walk/walk-code.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
-import { requireShortcuts, watchShortcuts } from "../../support/shortcuts.js";
+import { watchShortcuts } from "../../support/shortcuts.js";
 import { modelOf as stepsModelOf } from "../../support/spec.js";
-import { ReadyThreads } from "../../support/threads.js";
 import { modelOf, RULES_OF_TLC } from "../../tla/packed/modules.js";
+import { expectWalksOfInterpreter, logOf, POLICIES, specWith, walkersOf } from "./tiered-walker.js";
 
 afterEach(() => {
   vi.restoreAllMocks();
   vi.unstubAllEnvs();
 });
-
-const POLICIES: readonly Partial<WalkSettings>[] = [
-  { picksActionFirst: true },
-  { picksActionFirst: true, isGenerating: true },
-  { isMixed: true },
-  { calmShare: 1 },
-];
-
-/** Returns the branches of each state of some walks, the origin of each step, and the endings. */
-function logOf(walker: Walker, policy: Partial<WalkSettings>, runs = 20): string[] {
-  const log: string[] = [];
-  const { move } = Object.getPrototypeOf(walker) as Walker;
-  let walk: Walk;
-  walker.move = (branch) => {
-    const { transition, actor, alternative } = walker.originOf(branch);
-    log.push(walk.draws === 1 ? `start ${branch}` : `${branch}: ${transition} ${actor} ${alternative}`);
-    move.call(walker, branch);
-  };
-  for (let [run, start] = [0, 0]; run < runs; run++, start += walk.draws) {
-    walk = new Walk(walker, { seed: 7, length: 30, ...policy }, start);
-    walk.advance(100);
-    log.push(`${walk.ending} after ${walk.draws}, with ${walker.violations.length > 0} violations`);
-  }
-  return log;
-}
-
-function walkersOf(model: Outline) {
-  const claims = [...model.claims.keys()];
-  const hosted = () => new CompiledWalker(walkCode(languageOf(model).compile(model, claims, { effects: "thrown" })));
-  const { system } = engineFactoryOf(model, "reference")(model, claims);
-  return {
-    interpreted: new InterpretedWalker(system),
-    hosted,
-    tiered: () => withLowering(hosted(), model, claims, { isCounting: true }),
-  };
-}
-
-/** Returns how many steps interned code has taken, and how many states it has left to hosted code. */
-function expectWalksOfInterpreter(model: Outline, runs?: number) {
-  vi.stubEnv("EVERYSTEP_FORCE", "interning");
-  const [moves, copies] = [vi.spyOn(CompiledWalker.prototype, "move"), vi.spyOn(CompiledWalker.prototype, "copyFrom")];
-  const { interpreted, tiered } = walkersOf(model);
-  for (const policy of POLICIES) expect(logOf(tiered(), policy, runs)).toEqual(logOf(interpreted, policy, runs));
-  const isHosted = (walker: unknown) => (walker as CompiledWalker).code.hosted !== undefined;
-  const lowered = moves.mock.contexts.filter((each) => !isHosted(each)).length;
-  return { lowered, left: copies.mock.contexts.filter(isHosted).length };
-}
-
-/** The number of branches of `Pick` depends on all earlier steps, so a wrong copy of a state changes the walk. */
-function specWith(action: string, init = "0") {
-  return String.raw`VARIABLES x, log
-    Init == x \in {0, ${init}} /\ log = <<[at |-> {x}, by |-> "init"]>>
-    Note(v) == x' = v /\ log' = Append(IF Len(log) > 3 THEN Tail(log) ELSE log, [at |-> {x, 1}, by |-> "step"])
-    Pick == \E v \in UNION {log[i].at : i \in DOMAIN log} : Note((v + Len(log)) % 7)
-    Up(p) == x % 3 # p /\ (Note((x + p) % 11) \/ Note(p))
-    Next == Pick \/ (\E p \in 0..2 : Up(p)) \/ (${action})
-    Other == x # 9
-    Keeps == x' # 8 \/ x # 6
-    Steps == [][Keeps]_x
-    Seen == x
-    Known == 1 \div (x - 10) < 2`;
-}
 
 describe("interned code has the walks of the interpreter", () => {
   test.each([
@@ -93,26 +28,6 @@ describe("interned code has the walks of the interpreter", () => {
     const { lowered, left } = expectWalksOfInterpreter(modelOf(specWith(action), config, RULES_OF_TLC));
     expect(lowered).toBeGreaterThan(500);
     expect(left).toBe(0);
-  });
-
-  test.each([
-    ["a false invariant", "FALSE", "INVARIANT Other"],
-    ["a false claim about steps", "FALSE", "PROPERTY Steps"],
-    ["an error in a claim", "FALSE", "INVARIANT Known"],
-    ["an error in an action", "x = 9 /\\ Note(log[9])", ""],
-    ["a wide choice", String.raw`x = 5 /\ \E v \in 1..1000 : Note(v % 7)`, ""],
-    [
-      "a wide choice after steps outside a constraint",
-      String.raw`x = 7 /\ \E v \in x..999 : Note(v % 10)`,
-      "CONSTRAINT Other",
-    ],
-    ["a wide set for each process", String.raw`\E p \in 3..4 : x = p /\ x' \in Wide[p] /\ log' = log`, ""],
-    ["a number of 32 bits", String.raw`x = 5 /\ x' = x /\ log' = <<[at |-> {1}, n |-> x * 400000000]>>`, ""],
-  ])("and leaves %s to the evaluator", (_, action, config) => {
-    const definitions = String.raw`Wide == [p \in 3..4 |-> 1..(100 * p)] `;
-    const { lowered, left } = expectWalksOfInterpreter(modelOf(definitions + specWith(action), config));
-    expect(lowered).toBeGreaterThan(200);
-    expect(left).toBeGreaterThan(0);
   });
 
   test("and the same values for a survey", () => {
@@ -153,16 +68,6 @@ describe("interned code has the walks of the interpreter", () => {
 
 describe("a simulation", () => {
   const model = () => modelOf(specWith(String.raw`x = 10 /\ \E v \in 1..1000 : Note(v % 10)`), "INVARIANT Other");
-
-  test("moves in the middle, and has the result of the evaluator with any number of workers", async () => {
-    const options = { seed: 3, runs: 8000, steps: 12, mix: true };
-    vi.stubEnv("EVERYSTEP_OFF", "interning");
-    const expected = await simulate(model(), options);
-    vi.unstubAllEnvs();
-    requireShortcuts(["interned walks", "walks ahead"]);
-    expect(expected.endings.violation).toBeGreaterThan(100);
-    expect(await simulate(model(), { ...options, workers: 2, threads: new ReadyThreads() })).toEqual(expected);
-  });
 
   test("that is short stays with the evaluator", async () => {
     const taken = watchShortcuts(["interned walks"]);

@@ -4,7 +4,7 @@ import { checkAndKeepGraph } from "./liveness-checks.js";
 import { sweepSteps, sweepStepsWithConstraint, sweepStepsWithSymmetry } from "./liveness-steps.js";
 import { sweepTla } from "./liveness-tla.js";
 
-/* liveness-languages.gate.test.ts gives the same specs to the other engines. */
+/* liveness-languages.slow.test.ts gives the same specs to the other engines. */
 
 test("each form of fairness in `.steps` has its groups, and each claim its verdict", () => sweepSteps("generated"));
 

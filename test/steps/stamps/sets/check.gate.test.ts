@@ -1,5 +1,4 @@
-import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { Agenda } from "../../../../src/agenda/agenda.js";
+import { describe, expect, test } from "vitest";
 import { describeAttempt, formatVariant } from "../../../../src/report/remarks/renumbering.js";
 import { byGroup } from "../../../support/remarks.js";
 import { checkUpTo, readSpec, statusesOf } from "./traps.js";
@@ -12,17 +11,6 @@ describe("a check with sets of messages", { timeout: 120_000 }, () => {
     const { status, renumbering } = await checkUpTo(text, 10_000);
     expect([status, renumbering?.variant, renumbering?.counts.states]).toEqual(["holds", "sets", 156]);
     expect(renumbering && formatVariant(renumbering)).toBe(" with sets of messages");
-  });
-
-  test("takes no verdict from a variant once another search has found a violation", async () => {
-    const { schedule } = Agenda.prototype;
-    const spy = vi.spyOn(Agenda.prototype, "schedule").mockImplementation(function (this: Agenda, rows) {
-      this.facts.hasFailure = true;
-      return schedule.call(this, rows);
-    });
-    onTestFinished(() => spy.mockRestore());
-    const text = readSpec("../../../../bench/models/renumbering/retries_until_answered");
-    expect((await checkUpTo(text, 100_000)).status).toBe("incomplete");
   });
 
   test("covers the sets that outgrow a small attempt", async () => {
@@ -56,11 +44,6 @@ describe("a check with sets of messages", { timeout: 120_000 }, () => {
       "Shown however many messages wait: no deadlock and AllAgreed. " +
         "The rest needs the real search, because of line 26: sets of messages cannot decide `property`.",
     ]);
-  });
-
-  test("keeps the counts of a real search that goes on, and refutes the property", async () => {
-    const result = await checkUpTo(`${BLOWUP}property Slow: always size(started) < 3`, 5_000_000);
-    expect([result.status, result.renumbering]).toEqual(["fails", undefined]);
   });
 
   test("gives no verdict if a step needs its own message twice", async () => {

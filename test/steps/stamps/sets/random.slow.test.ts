@@ -11,3 +11,9 @@ test("the sets and their covering keep each failure of many random finite specs"
   for (const outcome of ["exact", "covered", "refused claim", "deadlock", "no deadlock", "error", "false failure"])
     expect(counts[outcome], outcome).toBeGreaterThan(COUNT / 50);
 });
+
+test("the sets and their covering keep each failure of a random finite spec", { timeout: 240_000 }, async () => {
+  const counts = await sweep(1, 24);
+  for (const outcome of ["exact", "covered", "refused claim", "deadlock", "no deadlock", "error", "no error"])
+    expect(counts[outcome], outcome).toBeGreaterThan(0);
+});

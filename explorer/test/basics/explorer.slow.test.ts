@@ -1,7 +1,7 @@
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import type { Page, Route } from "playwright-core";
 import { describe, expect, it } from "vitest";
-import { EDITOR_SCRIPTS } from "./measure.js";
+import { EDITOR_SCRIPTS } from "../measure.js";
 import {
   axeViolations,
   chromium,
@@ -17,39 +17,8 @@ import {
   resize,
   showDetails,
   showTab,
-  waitForOutcome,
-} from "./open-browser.js";
-
-/** Two processes that take the turn without looking. */
-const broken = `spec Race
-type Proc = 1..2
-var inside: 0..2 = 0
-process P(i in Proc) {
-  enter says "{i} enters": inside := inside + 1
-  leave says "{i} leaves": inside := inside - 1
-}
-invariant Alone: inside <= 1
-`;
-
-/** 10^8 states. */
-const large = `spec Large
-type Digit = 0..9
-var digits: 1..8 -> Digit = [i in 1..8: 0]
-action Set(i in 1..8, to in Digit) { digits[i] := to }
-invariant Small: forall i in 1..8: digits[i] < 10
-`;
-
-const markup = `<img src=x onerror="window.hurt=1"><script>window.hurt=1</script>`;
-/** Markup in every place where a spec can have free text. */
-const hostile = `/// ${markup}
-spec Hostile
-type Kind = A | B
-var kind: Kind = A
-/// ${markup}
-action Turn says "${markup.replaceAll('"', "'")} {kind}" { when kind == A  kind := B }
-invariant Same: kind == A // ${markup}
-show Text says "${markup.replaceAll('"', "'")}"
-`;
+} from "../open-browser.js";
+import { broken } from "./specs.js";
 
 if (chromium === undefined) console.log("The tests of the explorer are skipped: there is no Chromium on the PATH.");
 
@@ -83,20 +52,6 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     await page.keyboard.insertText(text);
   }
 
-  async function writeAndCheck(page: Page, text: string): Promise<void> {
-    await write(page, text);
-    await page.keyboard.press("Control+Enter");
-    await page.keyboard.press("Escape");
-  }
-
-  it("opens at the failure of its first spec", async () => {
-    const page = await open();
-    await expectVerdict(page).toBe("Fails: NoLostUpdate.");
-    await expectState(page).toBe("State 4 of 4");
-    await showDetails(page);
-    expect(await page.locator(".claims .violated").textContent()).toContain("counter == 2false");
-  });
-
   it("opens a failure on its diagram, with the verdict once, and few controls around it", async () => {
     const page = await open("#specs/byzantine.steps", { viewport: { width: 1280, height: 720 } });
     const controls = page
@@ -121,17 +76,6 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     await expectText(page, ".trace mark").toBe("lie");
   });
 
-  it("shows a mistake at its place, and corrects it", async () => {
-    const page = await open();
-    await write(page, broken.replace("inside + 1", "insde + 1"));
-    const mistake = page.locator(".cm-lintRange-error");
-    await poll(() => mistake.textContent()).toBe("insde");
-    await mistake.hover();
-    await page.locator(".cm-diagnosticAction").first().click();
-    await poll(() => mistake.count()).toBe(0);
-    expect(await page.locator(".cm-content").textContent()).toContain("inside := inside + 1");
-  });
-
   it("completes names, and indents a block", async () => {
     const page = await open();
     await write(page, `${broken}invariant Fine: ins`);
@@ -143,27 +87,6 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     await first.waitFor({ state: "detached" });
     await page.keyboard.type(" {\n1");
     expect((await page.locator(".cm-line").allTextContents()).slice(-2)).toEqual(["  1", "}"]);
-  });
-
-  it("stays in the editor at a failure, walks back and takes another branch", async () => {
-    const page = await open("#examples/04-peterson.steps");
-    await expectVerdict(page).toContain("Holds");
-    await writeAndCheck(page, broken);
-    await expectVerdict(page).toBe("Fails: Alone.");
-    await expectState(page).toBe("State 2 of 2");
-    expect(await page.locator(".editor").isVisible()).toBe(true);
-    expect(await page.locator(".trace li").allTextContents()).toEqual([
-      "0 Initial state",
-      "1 1 enters P(1) enter → leave inside: 0 → 1",
-      "2 2 enters P(2) enter → leave ✗ Alone inside: 1 → 2",
-    ]);
-    await page.getByRole("button", { name: "Back", exact: true }).click();
-    await expectState(page).toBe("State 1 of 2");
-    await page.getByRole("button", { name: "Next steps" }).click();
-    await page.getByRole("button", { name: "1 leaves" }).click();
-    await expectState(page).toBe("State 2 of 2");
-    expect(await page.locator(".trace li").last().textContent()).toBe("2 1 leaves P(1) leave → done inside: 1 → 0");
-    expect(await page.locator(".claims .violated").count()).toBe(0);
   });
 
   it("can be used with the keyboard alone", async () => {
@@ -229,19 +152,6 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
     expect(await page.locator(".values").textContent()).toContain("k = 2");
   });
 
-  it("opens a link at the same place in another browser", async () => {
-    const page = await open(linkTo(broken));
-    await expectState(page).toBe("State 2 of 2");
-    await page.keyboard.press("ArrowLeft");
-    await expectState(page).toBe("State 1 of 2");
-    const link = await copyLink(page);
-    const other = await open(link);
-    await expectState(other).toBe("State 1 of 2");
-    await expectVerdict(other).toBe("Fails: Alone.");
-    await waitForOutcome(other);
-    await expectState(other).toBe("State 1 of 2");
-  });
-
   it("says which steps of a link the spec does not take", async () => {
     const page = await open(linkTo(broken));
     await expectState(page).toBe("State 2 of 2");
@@ -259,27 +169,6 @@ describe.skipIf(chromium === undefined)("the explorer", () => {
   it("refuses a damaged link", async () => {
     const page = await open("#1.abcdef");
     await poll(() => page.getByRole("alert").textContent()).toContain("This link is damaged");
-  });
-
-  it("cancels a search of 10^8 states, and answers meanwhile", async () => {
-    const page = await open();
-    await writeAndCheck(page, large);
-    const basis = page.locator(".verdict .basis");
-    await poll(() => basis.textContent()).toMatch(/[\d,]+ states, depth \d+/);
-    await page.keyboard.press("?");
-    expect(await page.getByRole("dialog", { name: "Keys" }).waitFor()).toBeUndefined();
-    await closeDialog(page);
-    await page.getByRole("button", { name: "Cancel" }).click();
-    await expectVerdict(page).toContain("Incomplete: interrupted");
-  });
-
-  it("shows markup in a spec as text", async () => {
-    const page = await open(linkTo(hostile));
-    await expectVerdict(page).toBe("Fails: Same.");
-    await poll(() => page.locator(".trace li").last().textContent()).toContain("<img src=x");
-    // The editor puts empty images around a folded sentence.
-    expect(await page.locator("img:not(.cm-widgetBuffer), body script").count()).toBe(0);
-    expect(await page.evaluate("window.hurt")).toBeUndefined();
   });
 
   it.each(["light", "dark"] as const)("has no finding by axe-core in %s", async (colorScheme) => {
