@@ -177,14 +177,17 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
     semantics: TemporalSemantics<S>,
     stop: (() => boolean) | undefined,
   ): CompiledGraph<S> {
+    const { engine } = this;
+    const idsOf = this.#search.idReader();
     const source = {
-      engine: this.engine,
+      engine,
       compiledModel: this.#compiledModel,
       retained,
       labels: this.symmetry && new StepLabels(this.engine, semantics, this.symmetry, claims),
       path: (state: number) => this.path(state),
       state: (state: number) => this.state(state),
-      decode: (state: number) => this.engine.stateOf(present(this.#search.valuesOf(state))),
+      decode: (state: number) =>
+        idsOf ? present(engine.ids).stateOf(idsOf(state)) : engine.stateOf(present(this.#search.valuesOf(state))),
     };
     return new CompiledGraph(source, claims, semantics, stop);
   }

@@ -26,6 +26,7 @@ export interface Search<S> extends SearchResult<S> {
 }
 
 export interface StartedSearch<S> {
+  /** With `lowerable`, it begins when it is first read. */
   readonly search: Search<S>;
   readonly engine: EngineUsed;
   /** The place of `engine.refused`. */

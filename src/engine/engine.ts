@@ -33,6 +33,8 @@ export interface Engine<S> {
   values(state: S): readonly Datum[];
   /** The inverse of `values`. Throws a `RangeError` if they are not a state of this model. */
   stateOf(values: readonly Datum[]): S;
+  /** Defined if the model can be lowered. Like those two, with a number for each value: see `StateStorage.idReader`. */
+  readonly ids?: { of(state: S): Int32Array; stateOf(ids: Int32Array): S };
   /** `after`: the next state of a trace. */
   shows(state: S, after?: S): TraceState["shows"];
   /** Describes a branch, by its index among those of `TransitionSystem.successors`, up to an error if it fails. */

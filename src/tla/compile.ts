@@ -23,6 +23,8 @@ import { subscriptWarnings } from "./engine/notes/subscript.js";
 import { refuseSharedIdentifiers } from "./engine/process-identifiers.js";
 import { checkSymmetry } from "./engine/symmetry.js";
 import { Refusal } from "./engine/terms.js";
+import { costlyConstants } from "./evaluate/costly-constants.js";
+import { compiledConstant } from "./lower/interned/compiled-constant.js";
 import { type Loaded, type LoadOptions, loadSpec, withData } from "./modules/index.js";
 import { dropUnreadWrites } from "./reduce/unread-registers.js";
 import { withRenewed } from "./renewal.js";
@@ -147,6 +149,7 @@ function compileLoaded(
     if (unknown.length > 0) return refuse(unknown.map((name) => unknownClaim(name, spec)));
     refuseMixtures(machine);
     machine.effects.onPrint = options.onPrint;
+    costlyConstants.compile = compiledConstant;
     settleConstants(machine);
     const limits: Gap[] = [];
     const assumption = checkAssumptions(machine, (fault) => limits.push(gapOfLimit(fault, source)));

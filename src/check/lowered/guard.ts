@@ -1,3 +1,5 @@
+import { meter } from "../../base/meter.js";
+import { present } from "../../base/present.js";
 import { claimKinds, FALSE, FAULT } from "../../engine/abi/abi.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
 import type { Engine } from "../../engine/engine.js";
@@ -6,6 +8,15 @@ import { OrbitSystem } from "../../search/orbit-system.js";
 import { type Expansion, MAX_SAMPLED_BRANCHES, type SearchListener } from "../../search/packed/search-listener.js";
 import { stepTo } from "../../search/path.js";
 import type { Verdicts } from "../../search/verdicts.js";
+
+/*
+ * The budget for samples. The first credit is about 0.1 s of the evaluator. Each level adds the work that it would have
+ * for a share of the level's states. So only a costly search with narrow levels has levels without a sample.
+ */
+const FIRST_CREDIT = 1 << 20;
+const SHARE_OF_STATES = 1 / 64;
+/** Decoding a state, and comparing it. */
+const UNITS_OF_STATE = 32;
 
 /** Thrown if lowered code has failed in a state, or in a step from it, and the search cannot end there. */
 export class LoweredFailure<S> extends Error {
@@ -29,6 +40,10 @@ export class LoweredGuard<S> implements SearchListener {
   readonly #engine: Engine<S>;
   readonly #search: GuardedSearch<S>;
   readonly #continues: boolean;
+  /** Units of the meter: those that further samples may take, and those of the samples so far. */
+  #credit = FIRST_CREDIT;
+  #spent = 0;
+  #samples = 0;
 
   constructor(engine: Engine<S>, search: GuardedSearch<S>, continueAfterViolation: boolean) {
     this.#engine = engine;
@@ -82,14 +97,27 @@ export class LoweredGuard<S> implements SearchListener {
     this.#search.onLevelEnd();
   }
 
+  wantsSample(states: number): boolean {
+    this.#credit += (SHARE_OF_STATES * states * this.#spent) / Math.max(1, this.#samples);
+    return this.#credit > 0;
+  }
+
+  onSample(expansion: Expansion): void {
+    const { spent } = meter;
+    this.#compare(expansion);
+    const work = meter.spent - spent + UNITS_OF_STATE * (1 + (expansion.successors?.length ?? 0));
+    this.#credit -= work;
+    this.#spent += work;
+    this.#samples += 1;
+  }
+
   /** The search has checked this state and its steps. So a claim that has no violation yet must be true there. */
-  onSample({ values, hasWrongKey, successors }: Expansion): void {
+  #compare({ ids, hasWrongKey, successors }: Expansion): void {
     // A wrong key loses states, and nothing else would show that.
     if (hasWrongKey || successors?.some((each) => each.hasWrongKey)) throw difference("a key");
-    const engine = this.#engine;
-    const { system } = engine;
+    const [{ system }, { of: idsOf, stateOf }] = [this.#engine, present(this.#engine.ids)];
     const { violations, violatingSteps } = this.#search.verdicts;
-    const state = engine.stateOf(values);
+    const state = stateOf(ids);
     if (!areTrue(system.invariants, (at) => violations[at] !== undefined || system.invariant(at, state)))
       throw difference("an invariant");
     if (successors === undefined) return;
@@ -97,7 +125,7 @@ export class LoweredGuard<S> implements SearchListener {
     system.successors(state, {
       step: (next, _, unpermuted = next) => {
         const lowered = successors[branch++];
-        if (JSON.stringify(lowered?.values) !== JSON.stringify(engine.values(next))) throw difference("a step");
+        if (!idsOf(next).every((id, at) => id === lowered?.ids[at])) throw difference("a step");
         if (lowered?.isInside !== areTrue(system.constraints, (at) => system.constraint(at, next)))
           throw difference("a constraint");
         const ofStep = (at: number) => violatingSteps[at] !== undefined || system.stepInvariant(at, state, unpermuted);

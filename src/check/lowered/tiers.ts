@@ -5,7 +5,7 @@ import { loweringBudget } from "./budget.js";
 import { type MoveOptions, MovingSearch, type Run } from "./move.js";
 
 /*
- * Interned code is cheap to write, so the first search moves there almost at once. Unrolled code is faster, but only a
+ * Interned code is cheap to write, so all but the shortest searches start with it. Unrolled code is faster, but only a
  * longer search repays it. To that attempt, the other two are one first search.
  */
 
@@ -15,10 +15,11 @@ export interface LoweringSearch<R> extends Work {
   readonly isLeaderWaiting: boolean;
   readonly notLowered: string | undefined;
   readonly times: LoweringProfile;
+  abandon(): void;
 }
 
 export function loweringSearch<S, R extends Run<S>>(
-  first: R,
+  first: () => R,
   given: Omit<MoveOptions<S, R>, "isForced">,
 ): LoweringSearch<R> {
   const isInterned = isForced("interning");
@@ -36,10 +37,14 @@ export function loweringSearch<S, R extends Run<S>>(
     advance: (pieces) => inner.advance(pieces),
     abandon: () => inner.abandon(),
   };
-  const outer = new MovingSearch<S, Run<S>>(both, { ...options, from: undefined, inner });
+  const outer = new MovingSearch<S, Run<S>>(() => both, { ...options, from: undefined, inner });
   const isUnrolled = (): boolean => outer.leader !== both;
   return {
     advance: (pieces) => outer.advance(pieces),
+    abandon: () => {
+      inner.abandon();
+      outer.abandon();
+    },
     get leader() {
       return isUnrolled() ? (outer.leader as R) : inner.leader;
     },

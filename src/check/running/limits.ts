@@ -1,7 +1,8 @@
+import type { EngineUsed } from "../../engine/result.js";
 import { EXIT_REQUESTED } from "../../engine/search-counters.js";
 import { mustYield } from "../clock.js";
 import type { PreparedCheck } from "../prepare.js";
-import type { Search, StartedSearch } from "../search.js";
+import type { Search } from "../search.js";
 import { graphClaims } from "../temporal/graph-claims.js";
 import { WORK_EXHAUSTED, WorkBudget } from "./work-budget.js";
 
@@ -15,7 +16,7 @@ export class SearchLimits<S> {
   readonly #check: PreparedCheck<S>;
   readonly #deadline: number | undefined;
   /** Undefined while the search is being started, which may call `stop`. */
-  #search: Search<S> | undefined;
+  #leader: (() => Search<S>) | undefined;
   #budget: WorkBudget<S> | undefined;
   #hasYielded = false;
 
@@ -25,11 +26,11 @@ export class SearchLimits<S> {
     this.#deadline = timeBound && check.clock.elapsed() + timeBound.seconds;
   }
 
-  watch({ search, engine }: StartedSearch<S>): WorkBudget<S> {
+  watch(leader: () => Search<S>, engine: EngineUsed): WorkBudget<S> {
     const { options, memory } = this.#check;
     if (engine.refused !== undefined) memory.limit = options.interpreterMemory ?? options.memory;
     options.onMemoryLimit?.(memory.limit);
-    this.#search = search;
+    this.#leader = leader;
     this.#budget = new WorkBudget(this.#check, engine.name);
     return this.#budget;
   }
@@ -60,12 +61,12 @@ export class SearchLimits<S> {
   }
 
   #isOutOfWork(): boolean {
-    return this.#budget?.isSpent === true && this.#search?.counters.end === undefined;
+    return this.#budget?.isSpent === true && this.#leader?.().counters.end === undefined;
   }
 
   /** The temporal claims of a finished search keep all their time. */
   #mustYield(): boolean {
-    const search = this.#search;
+    const search = this.#leader?.();
     if (search === undefined || search.counters.end !== undefined || search.verdicts.hasFailed) return false;
     return mustYield(this.#check.options.deadline, search.counters.states);
   }

@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import { FAULT, TRUE } from "../../engine/abi/abi.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
 import type { Engine } from "../../engine/engine.js";
@@ -48,8 +49,9 @@ function hasSameTruths<S>({ property, tables, decode }: LoweredGraph<S>, number:
 
 /** The actor of a step depends only on its two states. Stuttering steps do not count, and a key stands for a target. */
 function hasSameSteps<S>({ graph, engine, semantics, decode }: LoweredGraph<S>, number: number): boolean {
+  const ids = present(engine.ids);
   // A decoded state lacks the mark of a step that a constraint forbids.
-  const hashOf = (state: S): number => engine.system.hash(engine.stateOf(engine.values(state)));
+  const hashOf = (state: S): number => engine.system.hash(ids.stateOf(ids.of(state)));
   const state = decode(number);
   const stuttering = `0 ${hashOf(state)}`;
   const [built, evaluated] = [new Set([stuttering]), new Set([stuttering])];

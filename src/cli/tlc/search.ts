@@ -2,6 +2,7 @@ import type { Progress } from "../../check/options.js";
 import type { Untraced } from "../../check/outcome/untraced.js";
 import { isRequested } from "../../engine/cut.js";
 import { listRemarks } from "../../engine/remark.js";
+import { groupDigits } from "../../engine/remarks/phrases.js";
 import type { CheckResult, Counts, FaultResult } from "../../engine/result.js";
 import type { ActionCounts } from "../../engine/search-counters.js";
 import { checkWithin } from "../../node/check-within.js";
@@ -264,6 +265,6 @@ function formatCounts({ steps, states, queue }: Progress, format: (count: number
 }
 
 function printProgress({ out }: Job, now: Progress): void {
-  const counts = formatCounts(now, (count) => count.toLocaleString("en-US"));
+  const counts = formatCounts(now, groupDigits);
   out.note(codes.progress, `Progress(${now.depth}) at ${formatNow()}: ${counts}`);
 }

@@ -20,12 +20,16 @@ export interface HostedCode {
   readonly data: unknown;
   /** The interned values. Without it, each instance has a store of its own. */
   readonly store?: NodeStore | undefined;
+  /** True for compiled code that only asks for the results of some operators: see `EvaluatorFactory.answer`. */
+  readonly isAsking?: boolean | undefined;
 }
 
 /** Code that may need an evaluator. */
 export interface MayBeHosted {
   /** True if the code calls `HostFunctions.evaluate`. Then `write` returns `hosted`. */
   readonly isHosted?: boolean | undefined;
+  /** True if compiled code may call it. If it does, `write` returns `hosted` with `isAsking`. */
+  readonly mayAsk?: boolean | undefined;
 }
 
 /** The instance that an evaluator works for. A factory must not use it yet: a checkpoint may replace its heap. */
@@ -104,7 +108,11 @@ export interface HostEvaluator {
   readonly lastPartOf: (node: number) => number;
 }
 
-export type EvaluatorFactory = (data: unknown, instance: HostedInstance) => HostEvaluator;
+export interface EvaluatorFactory {
+  (data: unknown, instance: HostedInstance): HostEvaluator;
+  /** Returns the `evaluate` of code that `isAsking`. */
+  answer(data: unknown, instance: Omit<HostedInstance, "store">): HostEvaluator["evaluate"];
+}
 
 const factories = new Map<string, EvaluatorFactory>();
 
@@ -113,14 +121,14 @@ export function provideEvaluator(language: string, factory: EvaluatorFactory): v
   factories.set(language, factory);
 }
 
-export function createEvaluator({ language, data }: HostedCode, instance: HostedInstance): HostEvaluator {
+export function factoryOf({ language }: HostedCode): EvaluatorFactory {
   const factory = factories.get(language);
   if (factory === undefined) throw new Error("this thread needs `serve(setup, await loadEvaluator(setup))`");
-  return factory(data, instance);
+  return factory;
 }
 
 /** Imports `evaluate` if the code needs it. */
-export function importEvaluate(module: Module, { isHosted }: MayBeHosted): Callee | undefined {
-  if (isHosted !== true) return undefined;
+export function importEvaluate(module: Module, { isHosted, mayAsk }: MayBeHosted): Callee | undefined {
+  if (!isHosted && !mayAsk) return undefined;
   return module.import("env", "evaluate", { parameters: ["i32", "i32", "i32"], results: ["i32"] });
 }

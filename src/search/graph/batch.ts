@@ -25,7 +25,7 @@ export class Block<C extends PlannedCode> extends Instance {
   readonly #source: StateSource;
 
   constructor(source: StateSource, loaded: LoadedCode<C>) {
-    super(loaded.code.code, loaded.memory, { hosted: loaded.code.hosted });
+    super(loaded.code.code, loaded.memory, { hosted: loaded.code.hosted, evaluate: loaded.evaluate });
     this.hasOwnHeap = loaded.isSeparate;
     this.code = loaded.code;
     this.loaded = loaded;

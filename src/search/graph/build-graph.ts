@@ -9,7 +9,7 @@ import { GraphBlock } from "./batch.js";
 import { BLOCK, BRANCHES } from "./batch-code.js";
 import { bytesOf } from "./index-code.js";
 import { LabelledBlock } from "./labelled-block.js";
-import { type RecordedSteps, recordedSteps, replaySteps } from "./replay-steps.js";
+import { type RecordedSteps, recordedSteps, replaySteps, withoutCode } from "./replay-steps.js";
 import { StateIndex, type StateNumbering } from "./state-index.js";
 import { StateJoin } from "./state-join.js";
 import { UntilDrop } from "./until-drop.js";
@@ -46,6 +46,8 @@ export class GraphBuilder {
   readonly #labels: LabelDecoder | undefined;
   readonly #takeStuttering: TakeStuttering | undefined;
   readonly #recorded: RecordedSteps | undefined;
+  /** True while the log of lowered code has had all steps. Until then, the spec is not compiled again. */
+  #isOnlyReplaying: boolean;
   #blocks: UntilDrop<GraphBlock>;
   /** The actors of the graph, by those of compiled code or of the log that are no numbers of nodes. */
   readonly #lastingActors = new Map<number, number>();
@@ -84,6 +86,7 @@ export class GraphBuilder {
     this.model = model;
     this.#actorsOf = actorsOf;
     this.#recorded = recordedSteps(retained.log, model.atomNumbers);
+    this.#isOnlyReplaying = model.isLowered === true && this.#recorded !== undefined;
     this.#blocks = this.#createBlocks(BRANCHES);
     retained.values?.heap.onNextClear(() => this.releaseNumbers());
     const arena = new Arena(retained.memory.pool);
@@ -277,16 +280,24 @@ export class GraphBuilder {
 
   #createBlocks(branches: number): UntilDrop<GraphBlock> {
     const retained = this.#retained;
-    const load = GraphBlock.loader(retained, this.model, branches, retained.helpers !== undefined);
+    const model = this.#isOnlyReplaying ? withoutCode(this.model) : this.model;
+    const load = GraphBlock.loader(retained, model, branches, retained.helpers !== undefined);
     const labels = this.#labels;
     const create = () => (labels ? new LabelledBlock(retained, load(), labels) : new GraphBlock(retained, load()));
     return new UntilDrop(retained.values, create);
+  }
+
+  #provideCode(): void {
+    if (!this.#isOnlyReplaying) return;
+    this.#isOnlyReplaying = false;
+    this.#blocks = this.#createBlocks(BRANCHES);
   }
 
   /** Starts the other workers. If there is no memory for them, this thread works alone. */
   #startWorkers(index: StateIndex): GraphWorkers | undefined {
     const { helpers, memory } = this.#retained;
     if (helpers === undefined || this.#labels !== undefined) return undefined;
+    this.#provideCode();
     // An interned actor would have another number in each heap.
     if (this.#block.code.hasSparseActors && this.#block.hasOwnHeap) return undefined;
     const bytes = helpers.count * BYTES_PER_WORKER + this.#outside.length;
@@ -348,6 +359,7 @@ export class GraphBuilder {
   /** Enumerates the branches of a block of states below `end`. Returns for how many states there was room. */
   #enumerate(first: number, end: number): number {
     const count = Math.min(this.#blockSize, end - first);
+    this.#provideCode();
     this.#block.load(first, count);
     return this.#block.expand(count);
   }

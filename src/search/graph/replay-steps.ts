@@ -1,3 +1,5 @@
+import { present } from "../../base/present.js";
+import type { CompiledStatePredicates, EmitTarget, EmittedStatePredicates } from "../../engine/abi/abi.js";
 import { entry, type StepLog, TRUTHS_PER_WORD } from "../packed/step-log.js";
 import type { GraphBlock } from "./batch.js";
 import { type BlockPlan, BRANCH, truthAddress } from "./batch-code.js";
@@ -12,6 +14,20 @@ export interface RecordedSteps {
 export function recordedSteps(log?: StepLog, atoms?: readonly number[]): RecordedSteps | undefined {
   const predicates = atoms?.map((atom) => log?.atoms.indexOf(atom) ?? -1);
   return log && predicates?.every((index) => index >= 0) ? { log, predicates } : undefined;
+}
+
+/** Returns a model without steps, for a block that only replays. Its predicates are those of the search's code. */
+export function withoutCode(model: CompiledStatePredicates): CompiledStatePredicates {
+  const write = ({ module, host, base }: EmitTarget): EmittedStatePredicates => {
+    const truths = present(model.atomNumbers).map((atom) => {
+      const defined = module.function({ parameters: ["i32"], results: ["i32"] });
+      defined.code.i32(atom).get(defined.code.parameters[0]).i32(0).call(present(host.evaluate));
+      return defined;
+    });
+    const expand = module.function({ parameters: ["i32"], results: [] });
+    return { expand, truths, actor: base, actors: 0, end: base + 8, heap: undefined };
+  };
+  return { ...model, mayAsk: true, write };
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { CompiledModel } from "../../engine/abi/abi.js";
+import { importEvaluate } from "../../engine/abi/hosted.js";
 import { importedMemory, Module } from "../../wasm/module-builder.js";
 import type { Loadable } from "../runtime/instance.js";
 import { loadPacked, storeWords } from "../visited/hash.js";
@@ -29,6 +30,7 @@ export function initialCode(
   const drain = module.import("env", "drain", { parameters: [], results: ["i32"] });
   const fault = module.import("env", "fault", HOST_SIGNATURE);
   const verdict = module.import("env", "verdict", { parameters: ["i32", "i32", "i32", "i32"], results: [] });
+  const evaluate = importEvaluate(module, model);
   const [count, buffer] = [base, base + 64];
   const emit = module.function(HOST_SIGNATURE);
   const { code } = emit;
@@ -42,7 +44,8 @@ export function initialCode(
   code.if("none", () => code.call(drain).op("return"));
   code.i32(0);
   const free = buffer + 64 * Math.ceil((piece * plan.record) / 64);
-  const { initial, end, heap } = model.write({ module, host: { emit, fault, verdict }, base: free });
+  const target = { module, host: { emit, fault, verdict, evaluate }, base: free };
+  const { initial, end, heap, hosted } = model.writeInitial?.(target) ?? model.write(target);
   module.export("initial", initial);
-  return { code: module.encode(), count, buffer, end, hasHeap: heap !== undefined };
+  return { code: module.encode(), count, buffer, end, hosted, hasHeap: heap !== undefined };
 }

@@ -1,5 +1,5 @@
 import type { Memory } from "../../wasm/memory.js";
-import type { Loadable } from "../runtime/instance.js";
+import type { ExportedFunction, Loadable } from "../runtime/instance.js";
 import type { MoreThreads } from "../runtime/team.js";
 import type { GraphMemory } from "../storage/graph-memory.js";
 import type { Rows } from "../storage/row-file.js";
@@ -95,4 +95,6 @@ export interface LoadedCode<T> {
   readonly memory: Memory;
   /** True if no other code uses this memory and the heap in it. */
   readonly isSeparate: boolean;
+  /** `recordedTruth` of the search, if its compiled code records its steps. */
+  readonly evaluate?: ExportedFunction | undefined;
 }

@@ -1,9 +1,8 @@
-import type { Datum } from "../../engine/datum.js";
-
 export const MAX_SAMPLED_BRANCHES = 256;
 
 export interface SampledState {
-  readonly values: readonly Datum[];
+  /** See `StateStorage.idReader`. */
+  readonly ids: Int32Array;
   /** See `StateStorage.hasRightKey`. */
   readonly hasWrongKey: boolean;
 }
@@ -22,8 +21,10 @@ export interface SearchListener {
   onStepVerdict(index: number, truth: number, from: number, branch: number): boolean;
   /** Reports an error in a branch of a state. `number` is -1 if the branch leads to an initial state. */
   onError(number: number, branch: number, transition: number, location: number): boolean;
-  /** Receives some states of each level after their expansion. Only for a search that ends at its first error. */
+  /** Receives some states after their expansion. Only for a search that ends at its first error. */
   onSample?(expansion: Expansion): void;
+  /** Is told the number of states of each level, and returns true if it wants one of them as a sample. */
+  wantsSample?(states: number): boolean;
   /** Reports that all states of a level are found. */
   onLevelEnd(): void;
   /** Reports a state without successors. `truth` is the result of `mayTerminate`, which is not 1. */

@@ -31,7 +31,7 @@ export function recorderSetups(plan: Plan, atoms: readonly number[]): readonly R
 }
 
 /**
- * The entries (worker/step-recorder.ts) of the states that a hosted search has expanded, ascending, until the graph
+ * The entries (worker/step-recorder.ts) of the states that a search of TLA+ has expanded, ascending, until the graph
  * takes them. Any entry may be missing: the graph then takes the steps of that state again.
  *
  * With an archive, the entries have the numbers of their targets (numbered-entries.ts), and can move to disk.

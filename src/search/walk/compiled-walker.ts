@@ -78,8 +78,12 @@ export class CompiledWalker implements Walker {
 
   /** True if the heap is due to be cleared. Code without a flat form leaves that to its user. */
   get isCrowded(): boolean {
-    const garbage = this.code.isCalm && this.code.hosted === undefined ? CALM_GARBAGE_BYTES : GARBAGE_BYTES;
+    const garbage = this.code.isCalm && !this.#isHosted ? CALM_GARBAGE_BYTES : GARBAGE_BYTES;
     return this.internedBytes > garbage + GARBAGE_STEPS * this.#stepBytes;
+  }
+
+  get #isHosted(): boolean {
+    return this.code.hosted !== undefined && !this.code.hosted.isAsking;
   }
 
   get hasCrashes(): boolean | undefined {
@@ -93,7 +97,7 @@ export class CompiledWalker implements Walker {
   }
 
   expand(): number {
-    if (this.code.hasHeap || this.code.hosted !== undefined) this.#maintainHeap();
+    if (this.code.hasHeap || this.#isHosted) this.#maintainHeap();
     return this.#expandFrom(0);
   }
 
@@ -186,7 +190,7 @@ export class CompiledWalker implements Walker {
    * @throws Unsupported if interned code lacks a value of the state
    */
   copyFrom(other: CompiledWalker): true {
-    const [hosted, lowered] = this.code.hosted === undefined ? [other, this] : [this, other];
+    const [hosted, lowered] = this.#isHosted ? [this, other] : [other, this];
     const { instance, internedForms } = hosted.#loaded;
     const form = cached(internedForms, lowered.#loaded, () =>
       present(instance.evaluator).internedForm(lowered.#nodes()),

@@ -58,6 +58,7 @@ export function engineOf(
     variables: steps.processes.variables(),
     values: ({ values }) => Array.from(values, (value) => toDatum(machine.heap, value)),
     stateOf: (values) => stateOf(machine, values),
+    ids: { of: ({ values }) => values, stateOf: (values) => decodedState(machine, values) },
     shows: compileAlias(machine),
     describeStep: (state, branch) => steps.step(state, branch),
     branches: (state, isBrief) => steps.branches(state, isBrief),
@@ -144,13 +145,20 @@ function stateOf(machine: Machine, data: readonly Datum[]): State {
   const { length } = spec.variables;
   if (data.length !== length) throw new RangeError(`a state of ${spec.name} has ${length} values, not ${data.length}`);
   try {
-    const state = { values: Int32Array.from(data, (datum) => fromDatum(heap, datum)), level: 1, isDecoded: true };
-    load(machine, state);
-    return identified(machine, state, true);
+    return decodedState(
+      machine,
+      Int32Array.from(data, (datum) => fromDatum(heap, datum)),
+    );
   } catch (error) {
     const isOfData = error instanceof ValueError || error instanceof TypeError || error instanceof EvaluationFault;
     throw isOfData ? new RangeError(error.message) : error;
   }
+}
+
+function decodedState(machine: Machine, values: Int32Array): State {
+  const state = { values, level: 1, isDecoded: true };
+  load(machine, state);
+  return identified(machine, state, true);
 }
 
 function conclude(

@@ -1,4 +1,5 @@
 import { isStackOverflow } from "../../base/limits.js";
+import { OutOfWork } from "../../base/meter.js";
 import type { Binder, Parameter } from "../core.js";
 import { NotInScratch, OutOfCredit } from "../values/heap.js";
 import {
@@ -84,7 +85,7 @@ export function unbounded({ names }: Binder, { expr }: Term): () => never {
 
 /** Compiles a set that is to be enumerated. A small constant is built once. */
 export function enumerated(set: Term, context: Context): Code {
-  return context.run.analysis.isFixed(set) ? folded(set, context, builtIfSmall) : lazy(set, context);
+  return context.run.analysis.isFixed(set) ? folded(set, context, builtIfSmall, true) : lazy(set, context);
 }
 
 function builtIfSmall(set: Term, context: Context): Code {
@@ -105,7 +106,7 @@ export function isSmall(set: Value, { run: { heap } }: Context): boolean {
     return isEnumerable(heap, set) && !isLarge(heap, set);
   } catch (error) {
     const isScratchSpoiled = error instanceof NotInScratch || (heap.regions !== undefined && isStackOverflow(error));
-    if (error instanceof OutOfCredit || isScratchSpoiled) throw error;
+    if (error instanceof OutOfCredit || error instanceof OutOfWork || isScratchSpoiled) throw error;
     return false;
   }
 }

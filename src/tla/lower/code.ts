@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
 import type { EmitTarget, StateStorage } from "../../engine/abi/abi.js";
+import type { HostedCode } from "../../engine/abi/hosted.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
 import type { FunctionContext } from "../../typed/compiler/context/function-context.js";
 import type { ModuleContext } from "../../typed/compiler/context/module-context.js";
@@ -46,7 +47,15 @@ export interface LoweredCode extends TypedSpec {
   readonly hasFootprints: boolean;
   /** See `LoweringLimits`. */
   readonly isDrawn?: boolean;
+  /** True if `writeInitial` compiles `Init`. It then needs a module of its own. */
+  readonly solvesInit?: boolean;
+  /** Like `predicate`, for terms that differ only in the values of their bound names. They share their code. */
+  sharedPredicate?(term: Term): Expr;
+  /** See `MayBeHosted`. */
+  readonly mayAsk?: boolean;
   contextOf(target: EmitTarget): ModuleContext;
+  /** Returns `EmittedCode.hosted`, once the module is written. */
+  hostedOf?(context: ModuleContext): HostedCode | undefined;
   /** Writes the branches of one of `Machine.instances`. The expanded state is in the first frame. */
   writeInstance(instance: number, f: FunctionContext, branch: Branch): void;
   /** `initial()` emits the initial states. */
@@ -184,7 +193,7 @@ export function refuseWarnings({ effects }: Machine): void {
   if (warning !== undefined) throw new Unsupported("an expression with a warning", warning.span);
 }
 
-const EMPTY_MODEL = {
+export const EMPTY_MODEL = {
   name: "",
   doc: undefined,
   chosen: undefined,

@@ -1,6 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
-import type { CompiledModel, EmitTarget, EmittedFunctions } from "../../engine/abi/abi.js";
+import type { CompiledModel, EmitTarget, EmittedFunctions, EmittedInitial } from "../../engine/abi/abi.js";
 import { allocateEvaluation } from "../../typed/compiler/compile.js";
 import type { ModuleContext } from "../../typed/compiler/context/module-context.js";
 import {
@@ -16,6 +16,7 @@ import type { LoweredCode } from "./code.js";
 import { writeExpand, writeExpandInstance } from "./expand.js";
 import { allProbes, withStateProbes, withStepProbes } from "./probes.js";
 import { statePredicatesOf, writeForHangs } from "./temporal/graph.js";
+import { Recording } from "./temporal/recording.js";
 
 export interface CompileLoweredOptions {
   readonly isProfiled: boolean;
@@ -28,6 +29,7 @@ export function compileLowered(lowered: LoweredCode, options: CompileLoweredOpti
   const { machine, layout, program, storage } = lowered;
   const claims = claimIndicesOf(lowered);
   return {
+    mayAsk: lowered.mayAsk,
     words: layout.packed,
     keyWords64: lowered.isKeyed ? 1 : undefined,
     transitions: machine.transitions.length,
@@ -40,7 +42,14 @@ export function compileLowered(lowered: LoweredCode, options: CompileLoweredOpti
     storage,
     statePredicates: statePredicatesOf(lowered),
     write: (target) => writeSearch(lowered, target, options),
+    ...(lowered.solvesInit && { writeInitial: (target) => writeInit(lowered, target, options) }),
   };
+}
+
+function writeInit(lowered: LoweredCode, target: EmitTarget, options: CompileLoweredOptions): EmittedInitial {
+  const context = lowered.contextOf(target);
+  const initial = lowered.writeInitial(context, options.representative?.(context));
+  return { initial, hosted: lowered.hostedOf?.(context), heap: context.heap.functions, end: context.end };
 }
 
 function claimIndicesOf({ program }: LoweredCode): ClaimIndices {
@@ -49,7 +58,8 @@ function claimIndicesOf({ program }: LoweredCode): ClaimIndices {
 }
 
 function writeSearch(lowered: LoweredCode, target: EmitTarget, options: CompileLoweredOptions): EmittedFunctions {
-  const context = lowered.contextOf(target);
+  const recording = target.recordedAtoms && new Recording(lowered, target, target.recordedAtoms);
+  const context = recording?.context ?? lowered.contextOf(target);
   const { model } = context;
   const claims = claimIndicesOf(lowered);
   const evaluation = allocateEvaluation(context, claims);
@@ -69,14 +79,17 @@ function writeSearch(lowered: LoweredCode, target: EmitTarget, options: CompileL
   const predicates = ofStates.map(({ predicate }) => present(predicate));
   const ofHangs = target.atoms && writeForHangs(lowered, target.atoms, context);
   const hooks = {
-    beforeEmit: ofHangs?.beforeEmit ?? beforeEmit,
+    beforeEmit: ofHangs?.beforeEmit ?? recording?.beforeEmit(beforeEmit) ?? beforeEmit,
     arms: arms.address,
     hasOrigins: ofHangs !== undefined,
   };
+  const initial = lowered.solvesInit ? context.function([], []) : lowered.writeInitial(context, representative);
+  const expand = (lowered.isDrawn ? writeExpandInstance : writeExpand)(lowered, context, hooks);
   return {
     atoms: ofHangs?.truths,
-    initial: lowered.writeInitial(context, representative),
-    expand: (lowered.isDrawn ? writeExpandInstance : writeExpand)(lowered, context, hooks),
+    initial,
+    expand: recording?.writeExpand(expand) ?? expand,
+    recording: recording?.cells,
     arms,
     checkState: withStateProbes(writeCheckState(claims, evaluation), stateProbes, evaluation, arms.address),
     checkedBits: lowered.hasFootprints
@@ -89,6 +102,7 @@ function writeSearch(lowered: LoweredCode, target: EmitTarget, options: CompileL
     excluded: evaluation.excluded,
     heap: context.heap.functions,
     profile: context.profiling?.rows,
+    hosted: lowered.hostedOf?.(context),
     moved: context.moved,
     end: context.end,
   };

@@ -21,7 +21,10 @@ export interface ExpandHooks {
 /** Most instances end at their first guard, which costs less than a call. Large functions are slow to compile. */
 const NODES_PER_FUNCTION = 400;
 
-export function contextOf({ program, layout }: TypedSpec, target: EmitTarget): ModuleContext {
+export function contextOf(
+  { program, layout }: Pick<TypedSpec, "program" | "layout">,
+  target: EmitTarget,
+): ModuleContext {
   return new ModuleContext(program, layout, target, evaluateEnabled);
 }
 

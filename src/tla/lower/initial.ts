@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
 import type { StateStorage } from "../../engine/abi/abi.js";
+import type { Nodes } from "../../engine/abi/stored-layout.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
 import { FunctionContext } from "../../typed/compiler/context/function-context.js";
 import type { ModuleContext } from "../../typed/compiler/context/module-context.js";
@@ -10,7 +11,7 @@ import { toDatum, type Value } from "../values/index.js";
 import type { TypedSpec } from "./code.js";
 import { type Cell, decode, encode, type Place } from "./shapes/places.js";
 
-/* The initial predicate is not lowered. The evaluator lists its states, and compiled code reads them from a table. */
+/* The table from which lowered code reads the initial states that the evaluator has listed. */
 
 type Placed = TypedSpec & { readonly cells: readonly Cell[]; readonly places: readonly Place[] };
 
@@ -49,17 +50,19 @@ export function encodeStates({ machine, places, layout }: Placed, values: Int32A
 /** It mirrors `encodeStates`. The general decoder would take 6 % of the time of Viaduck, for the guard. */
 export function storageOfValues({ machine: { heap }, cells, places, program, layout }: Placed): StateStorage {
   const storage = storageOf(program, layout);
+  const idReader = (nodes: Nodes) => (state: Uint32Array) => {
+    const words = unpack(state, storage.layout, nodes);
+    const numbers = cells.map(({ slot, low, high }) => {
+      const { bit } = present(layout.slots[slot]);
+      const mask = -1 >>> Math.clz32(high - low);
+      return low + ((present(words[bit >> 5]) >>> (bit & 31)) & mask);
+    });
+    return Int32Array.from(places, (place) => decode(heap, place, numbers));
+  };
   return {
     ...storage,
-    values: (state, nodes) => {
-      const words = unpack(state, storage.layout, nodes);
-      const numbers = cells.map(({ slot, low, high }) => {
-        const { bit } = present(layout.slots[slot]);
-        const mask = -1 >>> Math.clz32(high - low);
-        return low + ((present(words[bit >> 5]) >>> (bit & 31)) & mask);
-      });
-      return places.map((place) => toDatum(heap, decode(heap, place, numbers)));
-    },
+    idReader,
+    values: (state, nodes) => Array.from(idReader(nodes)(state), (id) => toDatum(heap, id)),
   };
 }
 

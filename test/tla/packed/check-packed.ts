@@ -2,7 +2,7 @@ import { expect } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import type { CheckOptions } from "../../../src/check/options.js";
-import { provideEvaluator } from "../../../src/engine/abi/hosted.js";
+import { type HostedInstance, provideEvaluator } from "../../../src/engine/abi/hosted.js";
 import type { NodeStore } from "../../../src/engine/abi/node-store.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { createTlaEvaluator } from "../../../src/languages/tla/evaluator.js";
@@ -19,11 +19,12 @@ export function checkPacked(model: Outline, packed: PackedOptions, options: Chec
   const language = present(model.language);
   return checkWith(language.engine, model, options, (engine, limits, claims) => {
     const compiled = language.compile(model, claims);
-    provideEvaluator("tla", (data, instance) => {
+    const prepared = (data: unknown, instance: HostedInstance) => {
       provideEvaluator("tla", createTlaEvaluator);
       prepare?.(instance.store);
       return createTlaEvaluator(data, instance);
-    });
+    };
+    provideEvaluator("tla", Object.assign(prepared, { answer: createTlaEvaluator.answer }));
     const search = new CompiledSearch(engine, compiled, { ...limits, ...packed, from: limits.from });
     return { search, engine: { name: "generated", refused: undefined } };
   });

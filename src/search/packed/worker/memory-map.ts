@@ -129,6 +129,8 @@ export interface PlanOptions {
   readonly hasBranchLimit?: boolean | undefined;
   /** True if they fill `Plan.branchTransitions`. */
   readonly countsActions?: boolean | undefined;
+  /** See `PackedOptions`. */
+  readonly recordedAtoms?: readonly number[] | undefined;
   readonly workers: number;
   readonly shards: number;
   readonly sizes?: Sizes | undefined;

@@ -1,5 +1,5 @@
 import { present } from "../../../base/present.js";
-import { FAULT } from "../../../engine/abi/abi.js";
+import { FAULT, type RecordingCells } from "../../../engine/abi/abi.js";
 import { type ArchiveForm, FlatWriter } from "../../../engine/abi/flat-form.js";
 import type { HostEvaluator, StepRecorder } from "../../../engine/abi/hosted.js";
 import { type NodeStore, sealedEnd } from "../../../engine/abi/node-store.js";
@@ -7,7 +7,7 @@ import { copyRange, type MemoryViews } from "../../../wasm/memory.js";
 import { cell, type Plan } from "./memory-map.js";
 
 /*
- * Each worker writes an entry for each state that its evaluator expands on the fast path. An entry is 32-bit words:
+ * Each worker writes an entry for each state that it expands on the fast path. An entry is 32-bit words:
  *
  *   header   see `entry`
  *   truths   two bits for each atom: its truth, with `FAULT` for any error
@@ -72,6 +72,26 @@ export class BatchRecorder implements StepRecorder {
     }
     words[2 * index] = first;
     words[2 * index + 1] = this.#entry;
+  }
+
+  /** The same for compiled code, which writes the entries into its own memory. */
+  copyBlock(index: number, cells: RecordingCells, expand: () => void): void {
+    const { words, start, end } = this.#setup;
+    const [views, plan, first] = [this.#views, this.#plan, words[start] ?? 0];
+    views.put(cells.next, cells.start);
+    views.put(cells.limit, first === 0 ? 0 : Math.min(cells.end, cells.start + 4 * (end - first)));
+    try {
+      expand();
+      const entries = views.words.subarray(cells.start >>> 2, views.get(cells.next) >>> 2);
+      const [last, number] = [first + entries.length, views.get(cell.first)];
+      words.set(entries, first);
+      for (let at = first; at < last; at += words[at + entry.size] as number)
+        words[at + entry.state] = number + ((words[at + entry.state] as number) - plan.states) / plan.state;
+      words.set([first, last], 2 * index);
+      words[start] = views.get(cells.limit) === 0 ? 0 : last;
+    } finally {
+      views.put(cells.limit, 0);
+    }
   }
 
   begin(state: number): boolean {

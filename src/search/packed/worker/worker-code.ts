@@ -49,7 +49,7 @@ export function workerCode(model: CompiledModel, plan: Plan, start: number): Wor
   const storeEnd = needsStoreEnd ? module.import("env", "storeEnd", { parameters: [], results: ["i32"] }) : undefined;
   const [emit, fault] = [module.function(HOST_SIGNATURE), module.function(HOST_SIGNATURE)];
   const host = { emit, fault, verdict, now, evaluate, sleepSets: plan.hasSleepSets ? sleepSetCells(area) : undefined };
-  const emitted = model.write({ module, host, base: area.base });
+  const emitted = model.write({ module, host, base: area.base, recordedAtoms: plan.recordedAtoms });
   const { initial, expand, members, checkState, checkedBits, mayTerminate, errorLocation, heap, ...addresses } =
     emitted;
   const expansion = { ...expansionOf(plan, area), watchesStandstills: model.watchesStandstills };

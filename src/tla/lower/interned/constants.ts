@@ -15,6 +15,8 @@ import {
   isStorable,
   modelValue,
   sortedSetOf,
+  textFrom,
+  textOf,
   tupleLength,
   tupleOf,
   type Value,
@@ -30,11 +32,13 @@ import {
   nothing,
   push,
   SET_MARK,
+  STRING_MARK,
   TAG_SHIFT,
   TRUE,
   TUPLE_MARK,
   top,
 } from "./runtime/nodes.js";
+import { unitsOf } from "./runtime/strings.js";
 import {
   assign,
   call,
@@ -130,8 +134,10 @@ export function encoder(heap: Heap, known: Map<Value, number>, wordOfNode: (node
   const wordOf = (value: Value): number => {
     if (!isStorable(heap, value)) throw new Unsupported("an infinite set or function as a value", undefined);
     const tag = heap.header(value) & Tag.TAG;
-    if (tag < Tag.FUNCTION) return scalarOf(heap, value);
+    const isComputed = tag === Tag.STRING && rankOf(heap, value) === Tag.UNRANKED;
+    if (tag < Tag.FUNCTION && !isComputed) return scalarOf(heap, value);
     return cached(known, value, () => {
+      if (isComputed) return wordOfNode([STRING_MARK, ...unitsOf(textOf(heap, value))]);
       const isTuple = tupleLength(heap, value) >= 0;
       const mark = tag === Tag.SET ? SET_MARK : isTuple ? TUPLE_MARK : wordOf(domainOf(heap, value));
       return wordOfNode([mark, ...(tag === Tag.SET ? elementsOf(heap, value) : valuesOf(heap, value)).map(wordOf)]);
@@ -146,9 +152,13 @@ export function scalarOf(heap: Heap, value: Value): number {
   const header = heap.header(value);
   if (header === Tag.INTEGER) throw new Unsupported("a number of more than 31 bits", undefined);
   if (header >>> Tag.TYPE_SHIFT !== 0) throw new Unsupported("a model value with a type, like `P_1`", undefined);
-  const rank = heap.word(Tag.nodeAt(value) + Tag.BODY);
-  if (rank === Tag.UNRANKED) throw new Unsupported("a computed string", undefined);
+  const rank = rankOf(heap, value);
+  if (rank === Tag.UNRANKED) throw new Unsupported("a computed model value", undefined);
   return atomOf(header & Tag.TAG, rank);
+}
+
+function rankOf(heap: Heap, token: Value): number {
+  return heap.word(Tag.nodeAt(token) + Tag.BODY);
 }
 
 /**
@@ -158,7 +168,7 @@ export function scalarOf(heap: Heap, value: Value): number {
 export function decode(
   heap: Heap,
   tokens: readonly string[],
-  nodes: Nodes,
+  nodes: Pick<Nodes, "words">,
   word: number,
   known?: Map<number, Value>,
 ): Value {
@@ -169,6 +179,11 @@ export function decode(
     return word >>> TAG_SHIFT === Tag.MODEL ? modelValue(heap, text) : fromString(heap, text);
   }
   const [mark = 0, ...items] = nodes.words(word >>> 2);
+  if (mark === STRING_MARK)
+    return fromString(
+      heap,
+      textFrom(items.length, (at) => (items[at] ?? 0) >> 1),
+    );
   const partOf = (item: number): Value => decode(heap, tokens, nodes, item, known);
   const values = items.map((item) => (known === undefined ? partOf(item) : cached(known, item, () => partOf(item))));
   if (mark === SET_MARK) return sortedSetOf(heap, values);
@@ -181,6 +196,7 @@ export function describeWord(word: number, nodes: Nodes): WordValue {
   if (word & 2) return tag === Tag.MODEL ? "token" : tag === Tag.STRING ? "string" : "atom";
   const node = nodes.words(word >>> 2);
   const [mark, items] = [node[0] ?? 0, node.subarray(1)];
+  if (mark === STRING_MARK) return "string";
   if (mark === SET_MARK || mark === TUPLE_MARK) return { kind: mark === SET_MARK ? "set" : "list", items };
   return { kind: "function", items, domain: mark };
 }

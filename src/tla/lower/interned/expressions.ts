@@ -112,7 +112,7 @@ function binary(term: TermOf<"binary">, frame: Frame): Word {
     case "subsetEq":
       return inclusion(left, right, frame);
     case "compose":
-      throw new Unsupported("`\\cdot`", term.expr.span);
+      return frame.unit.translation.composes(term, frame);
     default:
       return truthOf(failed);
   }

@@ -1,23 +1,29 @@
 import { cached } from "../../../base/cached.js";
+import { OutOfWork, withinUnits } from "../../../base/meter.js";
 import { present } from "../../../base/present.js";
+import { unlessThrown } from "../../../base/unless-thrown.js";
 import { TOO_LARGE, Unsupported, withSpan } from "../../../engine/abi/unsupported.js";
 import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
 import type { Declaration, Expr } from "../../core.js";
+import { UNASKED_WARNING } from "../../evaluate/calls/arguments.js";
 import { lazy } from "../../evaluate/compile.js";
 import { type Cell, type Context, withoutError } from "../../evaluate/context.js";
-import { Level, type Term } from "../../evaluate/index.js";
+import { compiledIfCostly } from "../../evaluate/costly-constants.js";
+import { Level, type Term, type TermOf } from "../../evaluate/index.js";
 import { isLogical } from "../../evaluate/logic.js";
 import { BINARY } from "../../evaluate/sets.js";
 import { LOOPS } from "../../evaluate/summary.js";
 import { placeOf, primed } from "../../evaluate/unfold.js";
-import { type Heap, OutOfCredit } from "../../values/heap.js";
+import { OutOfCredit } from "../../values/heap.js";
 import { cardinality, force, isEnumerable, isExplicit, kindOf, type Value } from "../../values/index.js";
+import { FILTERED, TAG } from "../../values/nodes.js";
 import type { Keys } from "../expressions/keys.js";
 import { Constants } from "./constants.js";
 import { computed, logical } from "./expressions.js";
 import { type MemoryCell, Procedures } from "./procedures.js";
-import { boolean, failed, truthOf } from "./runtime/nodes.js";
-import { MAX_BUILT_BITS } from "./runtime/sets.js";
+import { Questions } from "./questions.js";
+import { boolean, failed, LIMITS, truthOf, wideModules } from "./runtime/nodes.js";
+import { provideTokens } from "./runtime/strings.js";
 import { choice, later, load, named, type Word, write } from "./runtime/words.js";
 
 /*
@@ -33,6 +39,10 @@ import { choice, later, load, named, type Word, write } from "./runtime/words.js
 const MAX_TERMS = 200_000;
 /** The `Heap.effort` for one constant: a few seconds. */
 const MAX_EFFORT = 1 << 26;
+/** The most elements of a constant set that is built from a description. */
+const MAX_CONSTANT = 1 << LIMITS.usual.built;
+/** The most work for a cheap constant, and the most elements of a cheap set that is not built. */
+const CHEAP = { units: 1 << 14, elements: 1 << 12 };
 const POLL_INTERVAL = 1024;
 /** A smaller meaning of a name is written at each use. */
 const MIN_SHARED = 6;
@@ -47,16 +57,31 @@ export interface Translation {
   readonly constants: Map<string, Value | undefined>;
   /** See `LoweringLimits`. */
   readonly isDrawn: boolean;
+  /** Receives each term whose results are kept. */
+  onKept?(kept: KeptTerm): void;
   /** Throws to end the work. */
   poll(): void;
   /** `ENABLED action` */
   enabled(action: Term, frame: Frame): Word;
+  /** `A \cdot B` */
+  composes(term: TermOf<"binary">, frame: Frame): Word;
+}
+
+/** A table of `remembered`. Its inputs are the values of some cells. */
+export interface KeptTerm {
+  readonly term: Term;
+  readonly cells: readonly Cell[];
+  readonly address: number;
+  readonly entries: number;
 }
 
 /** What all frames of one module share. */
 export class Unit {
   readonly constants: Constants;
+  readonly questions: Questions;
   readonly procedures: Procedures;
+  /** By the key of a constant term: see `Frame.isFixed`. */
+  readonly cheap = new Map<string, boolean>();
   #terms = 0;
 
   constructor(
@@ -65,6 +90,8 @@ export class Unit {
   ) {
     this.constants = new Constants(translation.context.run.heap, module);
     this.procedures = new Procedures(module);
+    this.questions = new Questions(module, translation.context.run.spec.order);
+    provideTokens(module, translation.context.run.heap.ranks);
   }
 
   /** Builds the code of a term when it is written. */
@@ -102,7 +129,7 @@ export class Frame {
       if (binding?.kind === "cell") return load(this.unit.procedures.addressOf(binding.cell));
       const place = placeOf(term, this.context);
       if (place !== undefined) return this.#variable(place.index);
-      if (this.context.run.analysis.isFixed(term)) return this.constant(this.fixed(term));
+      if (this.isFixed(term)) return this.constant(this.#built(term));
       const code = later(() => {
         if (isCostly(expr)) this.unit.procedures.cost += 1;
         return isLogical(term) ? boolean(logical(term, this)) : computed(term, this);
@@ -112,14 +139,14 @@ export class Frame {
   }
 
   truth(term: Term): Word {
-    const isDirect = isLogical(term) && !LOOPS.has(term.expr.kind) && !this.context.run.analysis.isFixed(term);
+    const isDirect = isLogical(term) && !LOOPS.has(term.expr.kind) && !this.isFixed(term);
     return isDirect ? this.unit.compile(term, () => logical(term, this)) : truthOf(this.value(term));
   }
 
   /** The value of what a name stands for. All uses share its code and its results. */
   meaning(term: Term): Word {
     const { analysis } = this.context.run;
-    const isDirect = LOOPS.has(term.expr.kind) || analysis.isFixed(term) || analysis.facts(term).size < MIN_SHARED;
+    const isDirect = LOOPS.has(term.expr.kind) || this.isFixed(term) || analysis.facts(term).size < MIN_SHARED;
     return isDirect ? this.value(term) : this.#kept(term, this.value(term));
   }
 
@@ -141,17 +168,47 @@ export class Frame {
       const frames = [this.now, this.next].slice(0, level === Level.constant ? 0 : level === Level.state ? 1 : 2);
       const key = `${translation.keys.of(general)} ${operands.length} ${frames} ${compile === undefined}`;
       return procedures.call(key, operands, (cells) => {
-        const inputs = this.#inputsOf(general, frames);
+        const { inputs, free } = this.#inputsOf(general, frames);
         const bits = inputs.length + operands.length > KEPT.inputs ? 0 : KEPT.bits;
-        return { body: compile?.(cells) ?? this.value(termWith(cells)), inputs, bits };
+        const onTable = (address: number): void => {
+          if (compile !== undefined && operands.length > 0) return;
+          translation.onKept?.({ term: termWith(cells), cells: [...cells, ...free], address, entries: 1 << bits });
+        };
+        return { body: compile?.(cells) ?? this.value(termWith(cells)), inputs, bits, onTable };
       });
     });
   }
 
+  /** True if the evaluator computes the term. In a wide module, it leaves a costly constant to the code. */
+  isFixed(term: Term): boolean {
+    const { module, translation, cheap } = this.unit;
+    if (!this.context.run.analysis.isFixed(term)) return false;
+    return !wideModules.has(module) || cached(cheap, translation.keys.of(term), () => this.#isCheap(term));
+  }
+
+  #isCheap(term: Term): boolean {
+    const { heap } = this.context.run;
+    const isSmall = (value: Value | undefined): boolean => {
+      if (value === undefined || isExplicit(heap, value) || kindOf(heap, value) !== "set") return true;
+      return !isEnumerable(heap, value) || (withoutError(() => cardinality(heap, value)) ?? 0) <= CHEAP.elements;
+    };
+    return unlessThrown([OutOfWork], () => withinUnits(CHEAP.units, () => isSmall(this.fixed(term)))) ?? false;
+  }
+
   /** Returns the value of a constant term, which may be lazy. Undefined if it has an error. */
   fixed(term: Term): Value | undefined {
-    const { constants, keys } = this.unit.translation;
-    return cached(constants, keys.of(term), () => withinEffort(this.context.run.heap, lazy(term, this.context)));
+    const { constants, keys, context } = this.unit.translation;
+    // A value that `Init` has computed has not counted its events.
+    const key = `${keys.of(term)} ${this.context.run === context.run}`;
+    return cached(constants, key, () => withinEffort(this.context, lazy(term, this.context)));
+  }
+
+  /** Like `fixed`. A filter is built. */
+  #built(term: Term): Value | undefined {
+    const { heap } = this.context.run;
+    const value = this.fixed(term);
+    if (value === undefined || (heap.header(value) & TAG) !== FILTERED || !isEnumerable(heap, value)) return value;
+    return withinEffort(this.context, () => compiledIfCostly(term, this.context, () => force(heap, value)));
   }
 
   constant(value: Value | undefined): Word {
@@ -164,7 +221,7 @@ export class Frame {
   isLarge(value: Value): boolean {
     const { heap } = this.context.run;
     if (isExplicit(heap, value) || kindOf(heap, value) !== "set") return false;
-    return !isEnumerable(heap, value) || (withoutError(() => cardinality(heap, value)) ?? 0) > 1 << MAX_BUILT_BITS;
+    return !isEnumerable(heap, value) || (withoutError(() => cardinality(heap, value)) ?? 0) > MAX_CONSTANT;
   }
 
   #variable(index: number): Word {
@@ -180,16 +237,18 @@ export class Frame {
     );
   }
 
-  #inputsOf(term: Term, frames: readonly (number | undefined)[]): readonly Word[] {
+  #inputsOf(term: Term, frames: readonly (number | undefined)[]) {
     const { analysis, indices } = this.context.run;
     const [variables, cells] = [new Set<Declaration>(), new Set<Cell>()];
     analysis.addFree(term, variables, cells);
     cells.delete(ANY_CELL);
-    const offsets = Array.from(variables, (variable) => 4 * present(indices.get(variable)));
-    const ofStates = frames.flatMap((frame) => (frame === undefined ? [] : offsets.map((offset) => frame + offset)));
-    return [...Array.from(cells, (cell) => this.unit.procedures.addressOf(cell)), ...ofStates].map((address) =>
-      load(address),
-    );
+    const used = Array.from(variables, (variable) => present(indices.get(variable)));
+    const ofStates = frames.flatMap((frame, at) => {
+      const ofInstance = (at === 0 ? this.context.now : this.context.next)?.solved?.indices.values() ?? [];
+      return frame === undefined ? [] : [...used, ...ofInstance].map((index) => frame + 4 * index);
+    });
+    const addresses = [...Array.from(cells, (cell) => this.unit.procedures.addressOf(cell)), ...ofStates];
+    return { inputs: addresses.map((address) => load(address)), free: cells };
   }
 }
 
@@ -205,20 +264,24 @@ function isCostly(expr: Expr): boolean {
 /** Stands for each parameter in the key of a procedure. */
 const ANY_CELL: Cell = { value: 0 };
 
-/** The search may never reach a constant, so it need not have an end. */
-function withinEffort(heap: Heap, evaluate: () => Value): Value | undefined {
+/** The search may never reach a constant. So it need not have an end, and its warnings count as errors. */
+function withinEffort({ run }: Context, evaluate: () => Value): Value | undefined {
+  const { heap } = run;
   const { effort, maxEffort } = heap;
   heap.maxEffort = Math.min(maxEffort, effort + MAX_EFFORT);
+  run.unasked += 1;
   try {
     return withoutError(evaluate);
   } catch (error) {
+    if (error === UNASKED_WARNING) return undefined;
     if (!(error instanceof OutOfCredit) || heap.effort <= heap.maxEffort) throw error;
     throw new Unsupported("a constant that takes so long", undefined);
   } finally {
+    run.unasked -= 1;
     heap.maxEffort = maxEffort;
   }
 }
 
 function refuseLarge(): never {
-  throw new Unsupported(`a set of more than ${1 << MAX_BUILT_BITS} elements as a value`, undefined);
+  throw new Unsupported(`a set of more than ${MAX_CONSTANT} elements as a value`, undefined);
 }

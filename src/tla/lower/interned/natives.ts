@@ -3,6 +3,7 @@ import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Local } from "../../../wasm/function-builder.js";
 import { isSymmetricNative } from "../../evaluate/asymmetry.js";
 import { is, part, type Scope, type TermOf } from "../../evaluate/index.js";
+import { isLazy } from "../../evaluate/sets.js";
 import { nativeOf, UNREAD_WRITE } from "../../library/index.js";
 import { withValues } from "./binders.js";
 import type { Frame } from "./frame.js";
@@ -26,6 +27,15 @@ function operatorOf({ expr: { parameters, body }, scope }: TermOf<"lambda">, fra
   return (...values) => allNamed(values, (...given) => withValues(scope, parameters, given, frame, valueIn));
 }
 
+/** False if an operator needs more than the built values of its arguments, or if its result is infinite. */
+function mayBeAsked(term: TermOf<"native">, { context }: Frame): boolean {
+  const { module, name, args } = term.expr;
+  const found = nativeOf(module, name);
+  // `ToString(1..2)` differs from `ToString({1, 2})`.
+  const showsForm = name === "ToString" && isLazy(part(term, present(args[0])), context);
+  return found !== undefined && !found.access && !found.arguments.includes("deferred") && name !== "Seq" && !showsForm;
+}
+
 export function native(term: TermOf<"native">, frame: Frame): Word {
   const { module, name, span } = term.expr;
   const { gate, watch } = frame.context.run;
@@ -37,11 +47,15 @@ export function native(term: TermOf<"native">, frame: Frame): Word {
   if (nativeOf(module, name)?.hasEffect) return failed;
   if (name === "..") return builtFromForm(term, frame);
   const [operation, fold] = [OPERATIONS[key], FOLDS[key]];
-  if (operation === undefined && fold === undefined) throw new Unsupported(`\`${name}\``, span);
+  if (operation === undefined && fold === undefined && !mayBeAsked(term, frame))
+    throw new Unsupported(`\`${name}\``, span);
   const operators = args.flatMap((each) => (is(each, "lambda") ? [operatorOf(each, frame)] : []));
   const values = args.flatMap((each) => (is(each, "lambda") ? [] : [frame.value(each)]));
   return allNamed(values, (...given) => {
-    const result = operation?.(...given) ?? present(fold)(operators as [Operator, Operator, Operator], ...given);
+    const result =
+      operation?.(...given) ??
+      fold?.(operators as [Operator, Operator, Operator], ...given) ??
+      frame.unit.questions.ask(term.expr, operators, given);
     if (watch === undefined || isSymmetricNative(module, name)) return result;
     // The evaluator would count an event.
     const isSuspect = (found: Local): Word => any([...given, found].map((value) => hasModelValues(value)));

@@ -107,6 +107,16 @@ export const hasModelValues: (value: Word) => Word = routine((value: Local) => {
   return choice(isNode(value), same(remembered([value], CACHE_BITS, ofNode), TRUE), same(tagOf(value), Tag.MODEL));
 });
 
+/** The evaluator has two code units in a word. */
+const hashOfText = routine((text: Local) =>
+  named(paired(paired(Tag.STRING, Tag.UNRANKED), sizeOf(text)), (hash) => {
+    const unitAt = (at: Word): Word => choice(less(at, sizeOf(text)), shiftRight(itemOf(text, at), 1), 0);
+    const add = (at: Local): Word =>
+      assign(hash, paired(hash, plus(unitAt(times(at, 2)), times(unitAt(plus(times(at, 2), 1)), 1 << 16))));
+    return inTurn(count(0, shiftRight(plus(sizeOf(text), 1), 1), add), hash);
+  }),
+);
+
 const hashOf: (value: Word) => Word = routine((value: Local) =>
   named(tagOf(value), (hash) => {
     const add = (part: Word): Word => assign(hash, paired(hash, hashOf(part)));
@@ -114,7 +124,7 @@ const hashOf: (value: Word) => Word = routine((value: Local) =>
     return inTurn(
       when(bitAnd(value, 1), exit(value)),
       when(same(hash, Tag.BOOLEAN), exit(choice(same(value, TRUE), Tag.TRUE, Tag.FALSE))),
-      when(same(hash, Tag.STRING), exit(ofAtom("stringHashes", value))),
+      when(same(hash, Tag.STRING), exit(choice(isNode(value), hashOfText(value), ofAtom("stringHashes", value)))),
       when(same(hash, Tag.MODEL), exit(ofAtom("modelHashes", value))),
       remembered([value], CACHE_BITS, ofNode),
     );

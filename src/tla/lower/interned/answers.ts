@@ -1,0 +1,113 @@
+import { cached } from "../../../base/cached.js";
+import { present } from "../../../base/present.js";
+import { unlessThrown } from "../../../base/unless-thrown.js";
+import { NODE_HEADER, WORD_COUNT } from "../../../engine/abi/heap-layout.js";
+import type { HostEvaluator, HostedInstance } from "../../../engine/abi/hosted.js";
+import { Unsupported } from "../../../engine/abi/unsupported.js";
+import type { Memory } from "../../../wasm/memory.js";
+import { type NativeContext, nativeOf, type Operator } from "../../library/index.js";
+import { force, Heap, type Value, ValueError, valuesOf } from "../../values/index.js";
+import { decode, encoder } from "./constants.js";
+
+/* Runs native operators for interned code, in any thread. It needs no spec. questions.ts is the other side. */
+
+/** `HostedCode.data` of a module that asks. */
+export interface AskedOperators {
+  readonly operators: readonly { readonly module: string; readonly name: string }[];
+  /** `Spec.order` */
+  readonly order: readonly string[];
+}
+
+/** The values and answers so far are dropped once they take this many bytes. */
+const MAX_BYTES = 1 << 23;
+
+/** Returns `evaluate(operator, tuple)`: the word of the result for a tuple of arguments, or 0 after an error. */
+export function answer(data: unknown, instance: Omit<HostedInstance, "store">): HostEvaluator["evaluate"] {
+  const { operators, order } = data as AskedOperators;
+  let known: Answers | undefined;
+  let running = 0;
+  return (number, tuple) => {
+    if (known === undefined || (running === 0 && known.heap.bytes > MAX_BYTES)) known = new Answers(order, instance);
+    const answers = known;
+    running += 1;
+    try {
+      return unlessThrown([ValueError, Unsupported], () => answers.of(number, present(operators[number]), tuple)) ?? 0;
+    } finally {
+      running -= 1;
+    }
+  };
+}
+
+class Answers {
+  readonly heap: Heap;
+  readonly #tokens: readonly string[];
+  /** By operator, and by the tuple of its arguments. */
+  readonly #results: Map<Value, Value>[] = [];
+  readonly #nodes: ReturnType<typeof nodesIn>;
+
+  constructor(
+    order: readonly string[],
+    private readonly instance: Omit<HostedInstance, "store">,
+  ) {
+    this.heap = Heap.create(order);
+    this.#tokens = [...this.heap.ranks.keys()];
+    this.#nodes = nodesIn(instance.memory);
+  }
+
+  of(number: number, { module, name }: AskedOperators["operators"][number], word: number): number {
+    const { heap } = this;
+    const native = present(nativeOf(module, name));
+    const tuple = this.#decode(word);
+    const run = (): Value => {
+      const values = valuesOf(heap, tuple);
+      let operators = 0;
+      const args = native.arguments.map((kind) =>
+        kind === "operator" ? this.#operator(`asking operator ${number} ${operators++}`) : present(values.shift()),
+      );
+      // A pure operator uses only the heap.
+      return force(heap, native.run({ heap } as NativeContext, ...args));
+    };
+    this.#results[number] ??= new Map();
+    return this.#encode(native.arguments.includes("operator") ? run() : cached(this.#results[number], tuple, run));
+  }
+
+  #operator(name: string): Operator {
+    const compiled = this.instance.function(name);
+    return (...values) => {
+      const word = compiled(...values.map((value) => this.#encode(force(this.heap, value))));
+      if (word === 0) throw new Unsupported("an operator that fails", undefined);
+      return this.#decode(word);
+    };
+  }
+
+  /** A young node is soon another, so no word is remembered. */
+  #decode(word: number): Value {
+    return decode(this.heap, this.#tokens, this.#nodes, word, new Map());
+  }
+
+  #encode(value: Value): number {
+    const [push, finish] = [this.instance.function("asking push"), this.instance.function("asking finish")];
+    return encoder(this.heap, new Map(), (node) => {
+      for (const word of node) push(word);
+      return finish(node.length);
+    })(value);
+  }
+}
+
+/** Reads the nodes of compiled code. */
+export function nodesIn(memory: Memory): { words(number: number): Uint32Array } {
+  let all: Uint32Array = new Uint32Array(0);
+  const viewUpTo = (end: number): Uint32Array => {
+    // A thread does not learn at once that another has enlarged the memory.
+    if (end > all.length && 4 * end > memory.buffer.byteLength) memory.grow(0);
+    if (end > all.length) all = new Uint32Array(memory.buffer);
+    return all;
+  };
+  return {
+    words(number) {
+      const first = number + NODE_HEADER / 4;
+      const end = first + present(viewUpTo(first)[number + WORD_COUNT / 4]);
+      return viewUpTo(end).subarray(first, end);
+    },
+  };
+}
