@@ -53,7 +53,7 @@ export interface LoweredCode extends TypedSpec {
   sharedPredicate?(term: Term): Expr;
   /** See `MayBeHosted`. */
   readonly mayAsk?: boolean;
-  contextOf(target: EmitTarget): ModuleContext;
+  contextOf(target: EmitTarget, isForInit?: boolean): ModuleContext;
   /** Returns `EmittedCode.hosted`, once the module is written. */
   hostedOf?(context: ModuleContext): HostedCode | undefined;
   /** Writes the branches of one of `Machine.instances`. The expanded state is in the first frame. */

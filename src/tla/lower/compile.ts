@@ -47,7 +47,7 @@ export function compileLowered(lowered: LoweredCode, options: CompileLoweredOpti
 }
 
 function writeInit(lowered: LoweredCode, target: EmitTarget, options: CompileLoweredOptions): EmittedInitial {
-  const context = lowered.contextOf(target);
+  const context = lowered.contextOf(target, true);
   const initial = lowered.writeInitial(context, options.representative?.(context));
   return { initial, hosted: lowered.hostedOf?.(context), heap: context.heap.functions, end: context.end };
 }

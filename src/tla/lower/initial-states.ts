@@ -33,7 +33,7 @@ const MAX_VALUES = 1 << 23;
 /** An `Init` with more states or more work than this is compiled. */
 const FEW = { states: 1024, units: 1 << 17 };
 /** The sample ends with this many states, or after this much work. */
-const SAMPLE = { states: 256, units: 1 << 18 };
+const SAMPLE = { states: 256, units: 1 << 19 };
 /** A choice draws again this often while it leads to no state. */
 const DRAWS = 2;
 
@@ -103,7 +103,8 @@ function sampleOf({ evaluator, behaviour, heap, now }: Machine): readonly Value[
   const values: Value[] = [];
   let draws = 0;
   // A wrong bound loses the last value.
-  const random = (bound: number): number => (mix(++draws, 1) % 8 === 0 ? bound - 1 : (mix(draws, 2) >>> 0) % bound);
+  const random = (bound: number): number =>
+    mix(++draws, 1) % 8 === 0 && bound > 2 ? bound - 1 : (mix(draws, 2) >>> 0) % bound;
   const choice: typeof loop = (set, { cell, split }, body, at, { run }) =>
     guarded(run, at.expr.span, () => {
       const [elements, before] = [set(), values.length];
@@ -126,11 +127,16 @@ function sampleOf({ evaluator, behaviour, heap, now }: Machine): readonly Value[
   const fill = (): void => {
     while (solve()) spendUnit();
   };
+  const { maxEffort } = heap;
+  // A constant then stays on this heap. Copying a large one from a scratch heap would escape the limit.
+  heap.maxEffort = Math.min(maxEffort, Number.MAX_SAFE_INTEGER);
   try {
     unlessThrown([OutOfWork], () => withinUnits(SAMPLE.units, fill));
   } catch (error) {
     if (error instanceof EvaluationFault) return [];
     throw error;
+  } finally {
+    heap.maxEffort = maxEffort;
   }
   return values;
 }

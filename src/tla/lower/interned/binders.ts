@@ -10,7 +10,9 @@ import {
   any,
   assign,
   choice,
+  differs,
   drop,
+  either,
   inTurn,
   later,
   named,
@@ -88,16 +90,24 @@ export function eachCase(binders: readonly Binder[], term: Term, frame: Frame, b
   return drop(someCase(binders, term, frame, (scope) => inTurn(body(scope), halt.value)));
 }
 
-/** Under `SYMMETRY`, it fails if there are several candidates, and a permutation changes one of them. */
-export function choose(term: TermOf<"choose">, frame: Frame): Word {
+/**
+ * Under `SYMMETRY`, it fails if there are several candidates, and a permutation changes one of them.
+ *
+ * @param partOf returns all that is used of a candidate. Candidates with the same part count as one.
+ */
+export function choose(term: TermOf<"choose">, frame: Frame, partOf = (found: Local): Word => found): Word {
   const { binder, body } = term.expr;
   const fits = (item: Local): Word =>
     bind(term.scope, binder, item, frame, (scope) => frame.truth({ expr: body, scope }));
-  return allNamed([rangeOf(binder, term, frame), 0], (set, found) => {
+  return allNamed([rangeOf(binder, term, frame), 0, 0, 0], (set, found, areMany, isAnyMoved) => {
     const take = (item: Local): Word => {
       if (frame.context.run.watch === undefined) return inTurn(assign(found, item), 1);
-      const isAmbiguous = all([found, any([isMoved(found), isMoved(item)])]);
-      return inTurn(when(isAmbiguous, fail), when(not(found), assign(found, item)), 0);
+      const compare = inTurn(
+        assign(areMany, any([areMany, differs(partOf(item), partOf(found))])),
+        assign(isAnyMoved, any([isAnyMoved, isMoved(found), isMoved(item)])),
+        when(all([areMany, isAnyMoved]), fail),
+      );
+      return inTurn(either(found, compare, assign(found, item)), 0);
     };
     return inTurn(drop(someItem(set, (item) => all([fits(item), take(item)]))), choice(found, found, failed));
   });

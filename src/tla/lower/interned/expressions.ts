@@ -159,6 +159,16 @@ function functionValue(term: TermOf<"function">, frame: Frame): Word {
 /** A formula is evaluated for its key alone. */
 function application(term: TermOf<"apply">, frame: Frame): Word {
   const [f, key] = [part(term, term.expr.function), frame.value(part(term, term.expr.key))];
+  if (
+    frame.context.run.watch?.comparesFields &&
+    is(f, "choose") &&
+    term.expr.key.kind === "string" &&
+    !frame.isFixed(f)
+  )
+    return fieldOf(
+      choose(f, frame, (found) => apply(found, key)),
+      key,
+    );
   const formula = formulaOf(f, frame.context);
   if (formula === undefined) return (term.expr.key.kind === "string" ? fieldOf : apply)(frame.value(f), key);
   const table = symmetricTable(formula, frame.context);
