@@ -1,6 +1,7 @@
 import { expect } from "vitest";
 import type { CompiledModel } from "../../src/engine/abi/abi.js";
 import { initializeHeap } from "../../src/engine/abi/heap-layout.js";
+import { factoryOf, importEvaluate, type MayBeHosted } from "../../src/engine/abi/hosted.js";
 import type { Nodes } from "../../src/engine/abi/stored-layout.js";
 import type { Truth } from "../../src/engine/transition-system.js";
 import { interpret } from "../../src/steps/engine.js";
@@ -103,13 +104,14 @@ function truthText(truth: Truth): string {
 }
 
 /** A module that imports what compiled code calls. */
-export function listening() {
+export function listening(model: MayBeHosted = {}) {
   const module = new Module();
   const signature = { parameters: ["i32", "i32"], results: ["i32"] } as const;
   const host = {
     emit: module.import("env", "emit", signature),
     fault: module.import("env", "fault", signature),
     verdict: module.import("env", "verdict", { parameters: ["i32", "i32", "i32", "i32"], results: [] }),
+    evaluate: importEvaluate(module, model),
   };
   return { module, host };
 }
@@ -120,7 +122,7 @@ export function compiled(model: Model, claims: readonly number[], base: number) 
 }
 
 function moduleOf(actual: CompiledModel, base: number) {
-  const { module, host } = listening();
+  const { module, host } = listening(actual);
   const written = actual.write({ module, host, base });
   const { initial, expand, checkState, mayTerminate } = written;
   const functions = { initial, expand, checkState, mayTerminate: mayTerminate, ...written.heap };
@@ -141,11 +143,13 @@ export class Instance implements Nodes {
 
   constructor(model: CompiledModel) {
     this.spec = moduleOf(model, BASE);
-    const { code, end, words } = this.spec;
+    const { code, end, words, hosted } = this.spec;
     this.#memory = new WebAssembly.Memory({ initial: Math.ceil((end + 2 * NODE) / 65536) });
     initializeHeap(this.all, this.#node + NODE);
+    const own = { memory: this.#memory, function: (name: string) => this.call.bind(this, name) };
     const { exports } = new WebAssembly.Instance(new WebAssembly.Module(code), {
       env: {
+        evaluate: hosted ? factoryOf(hosted).answer(hosted.data, own) : () => 0,
         memory: this.#memory,
         emit: (state: number, transition: number) => {
           this.branches.push(`${transition}:${this.all.slice(state / 4, state / 4 + words).join()}`);

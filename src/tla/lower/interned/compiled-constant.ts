@@ -40,14 +40,8 @@ export function compiledConstant(term: Term, outer: Context): Value | undefined 
   // The evaluation in progress must not start again for what this builds.
   context.run.heap.forbidRestart();
   try {
-    const t0 = performance.now();
-    const r = compute(term, context);
-    if (process.env.DBG)
-      console.error("DBG const", context.run.spec.source.slice(term.expr.span).slice(0, 80), r, performance.now() - t0);
-    return r; // DBG
     return compute(term, context);
   } catch (error) {
-    if (process.env.DBG) console.error("DBG const", context.run.spec.source.slice(term.expr.span).slice(0, 80), error); // DBG
     const isOfCode = error instanceof WebAssembly.RuntimeError || error instanceof RangeError || isStackOverflow(error);
     if (isOfCode || asUnsupported(error) !== undefined) return undefined;
     throw error;
