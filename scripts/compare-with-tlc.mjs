@@ -10,8 +10,15 @@ import { rolldown } from "rolldown";
 
 const USAGE = `usage: node scripts/compare-with-tlc.mjs CLASSPATH KIND [first seed] [number of modules]
 
-KIND is temporal, instances, errors, effects or views.
-CLASSPATH is tla2tools.jar, or a list of jars and folders. \`instances\` also needs the CommunityModules in it.`;
+KIND is temporal, instances, errors, effects, views, typed, composed or initial.
+CLASSPATH is tla2tools.jar, or a list of jars and folders. \`instances\` and the last three also need the CommunityModules in it.`;
+
+const ofOperators = (flavour) => [
+  "random/operator-modules.ts",
+  ({ randomOperatorModule, NOT_INITIAL, NOT_INTERNED }, seed) => ({
+    model: randomOperatorModule(seed, flavour, flavour === "initial" ? NOT_INITIAL : NOT_INTERNED),
+  }),
+];
 
 /** The file of each generator in test/tla/, and how it makes the model of a seed. */
 const GENERATORS = new Map([
@@ -20,6 +27,7 @@ const GENERATORS = new Map([
   ["errors", ["random/hazards.ts", (generator, seed) => ({ model: generator.randomHazards(seed, "errors") })]],
   ["effects", ["random/hazards.ts", (generator, seed) => ({ model: generator.randomHazards(seed, "effects") })]],
   ["views", ["random/views.ts", (generator, seed) => ({ model: generator.randomViews(seed) })]],
+  ...["typed", "composed", "initial"].map((flavour) => [flavour, ofOperators(flavour)]),
 ]);
 
 const [classPath = "", kind, first = "0", count = "100"] = process.argv.slice(2);
@@ -84,7 +92,15 @@ function runTlc(files) {
     for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
     const absolute = entries.map((entry) => resolve(entry)).join(delimiter);
     const java = ["-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", `-Djava.io.tmpdir=${cwd}`, "-cp", absolute];
-    const args = [...java, "tlc2.TLC", ...(hasHazards ? [] : ["-continue"]), "-lncheck", "final", "M.tla"];
+    const args = [
+      "-Dtlc2.tool.impl.Tool.cdot=true",
+      ...java,
+      "tlc2.TLC",
+      ...(hasHazards ? [] : ["-continue"]),
+      "-lncheck",
+      "final",
+      "M.tla",
+    ];
     const { status, stdout, stderr, error } = spawnSync("java", args, { cwd, encoding: "utf8", maxBuffer: 2 ** 26 });
     if (error !== undefined) throw error;
     if (!stdout.includes("TLC2 Version")) throw new Error(`TLC did not start:\n${stdout}${stderr}`);
@@ -104,7 +120,7 @@ function runTlc(files) {
 
 async function runInterned(files, engine) {
   const { EVERYSTEP_FORCE = "" } = process.env;
-  process.env.EVERYSTEP_FORCE = `${EVERYSTEP_FORCE},interning`;
+  process.env.EVERYSTEP_FORCE = `${EVERYSTEP_FORCE},interning,nursery,compiled-init`;
   const result = await runEverystep(files, engine);
   let ending = result.isLowered ? "interned code has the result" : "the compiled engine has no result";
   const onProfile = ({ notLowered }) => {

@@ -102,9 +102,10 @@ function refuseFalseClaims(machine: Machine, values: Int32Array, claims: readonl
 function sampleOf({ evaluator, behaviour, heap, now }: Machine): readonly Value[] {
   const values: Value[] = [];
   let draws = 0;
-  // A wrong bound loses the last value.
+  let runs = 0;
+  // A wrong bound loses the last value. So the first run takes only such values, and the others often do.
   const random = (bound: number): number =>
-    mix(++draws, 1) % 8 === 0 && bound > 2 ? bound - 1 : (mix(draws, 2) >>> 0) % bound;
+    runs === 0 || (mix(++draws, 1) % 8 === 0 && bound > 2) ? bound - 1 : (mix(draws, 2) >>> 0) % bound;
   const choice: typeof loop = (set, { cell, split }, body, at, { run }) =>
     guarded(run, at.expr.span, () => {
       const [elements, before] = [set(), values.length];
@@ -125,7 +126,7 @@ function sampleOf({ evaluator, behaviour, heap, now }: Machine): readonly Value[
     () => values.push(...now) > 0 && hasRoom(),
   );
   const fill = (): void => {
-    while (solve()) spendUnit();
+    for (; solve(); runs++) spendUnit();
   };
   const { maxEffort } = heap;
   // A constant then stays on this heap. Copying a large one from a scratch heap would escape the limit.

@@ -308,10 +308,8 @@ describe("a search that is long after little work", () => {
     return reason;
   }
 
-  test("makes no attempt if the guard would evaluate every step", async () => {
-    const lower = vi.spyOn(TlaLowering.prototype, "lower");
-    expect(await checkRows(1, 2000)).toContain("too narrow");
-    expect(lower).not.toHaveBeenCalled();
+  test("is lowered however narrow it is", async () => {
+    expect(await checkRows(1, 2000)).toBeUndefined();
     expect(await checkRows(1, 10, "\\E a \\in 1..2000 : x' = IF a > y THEN x ELSE 1")).toBeUndefined();
   });
 

@@ -36,6 +36,9 @@ const letters = (extra = "TRUE") => String.raw`VARIABLES sent, n
   Unmet == n = 25 => sent = {}
   Calm == n' = 20 => [by |-> 3, at |-> 1] \notin sent`;
 
+/** Only unrolled code supports it. */
+const RECURSIVE_ACTION = "LET RECURSIVE F(_) F(k) == IF k = 0 THEN n' = 24 ELSE F(k - 1) IN F(1)";
+
 /** The kinds of code that were written, in their order. */
 let written: string[];
 /** Can refuse an attempt. */
@@ -110,7 +113,7 @@ describe("a search that is not unrolled", () => {
   });
 
   test("reports the obstacle to interned code", async () => {
-    expect((await move(letters('ToString(n) # ""'))).engine).toContain("does not support `ToString` (M.tla:6)");
+    expect((await move(letters(RECURSIVE_ACTION))).engine).toContain("does not support a recursive action (M.tla:6)");
   });
 
   test("makes no attempt once the evaluator has told symmetric values apart", async () => {
@@ -118,6 +121,7 @@ describe("a search that is not unrolled", () => {
       Perms == Permutations(P)
       Init == n \in [P -> {0}] /\ last = 0
       Next == \E p \in P : n[p] < 9 /\ n' = [n EXCEPT ![p] = @ + 1] /\ last' = 0 * n[CHOOSE q \in P : TRUE]`;
+    vi.stubEnv("EVERYSTEP_OFF", "interned-start");
     onAttempt = vi.fn();
     const { engine } = await move(body, `${OPEN} CONSTANT P = {a, b, c} SYMMETRY Perms`);
     expect(engine).toContain("names or orders the values");
@@ -158,7 +162,7 @@ describe("the order of the engines", () => {
   });
 
   test("goes on to unrolled code if interned code is refused", async () => {
-    expect((await move(letters('ToString(n) # ""'))).engine).toBe("unrolled");
+    expect((await move(letters(RECURSIVE_ACTION))).engine).toBe("unrolled");
   });
 
   test("does not move the pauses", async () => {

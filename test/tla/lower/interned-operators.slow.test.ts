@@ -14,11 +14,24 @@ const LISTS = {
   bags: `<<>>, <<1>>, <<2, 1>>, <<0>>, <<-1>>, <<"a">>, 2 :> 3, m :> 1, m :> 2 @@ 1 :> 1, [a |-> 2], [a |-> 1, b |-> 1]`,
   exponents: "-1, 0, 1, 2, 3, 11, 29, 30, 31, 32, 64",
   largeBags: "<<1>>, <<1073741823>>, <<1073741823, 1>>, <<1073741823, 1073741823, 1073741823>>",
+  strings: `"", "k", "a", "ab", "a" \\o "b", "z" \\o "z", "z" \\o "za", "z" \\o "y", "is" \\o "Don", "e", "1"`,
   keys: String.raw`{}, {1}, {1, 2}, {1, 3}, {0, 1}, {1, m}, {"a"}, {"a", "b"}, 1..40, (1..40) \cup {m}, 20..60, {41}`,
 };
 type Cases = readonly (readonly [keyof typeof LISTS, keyof typeof LISTS, string])[];
 
 const NATIVES: Cases = [
+  [
+    "strings",
+    "strings",
+    String.raw`x \o y; Len(x \o y); Tail(x); x \o y = "isDone"; {x, y, x \o y}; CHOOSE s \in {x, y \o x} : TRUE;
+    (x \o y) :> 1 @@ [k |-> 2]; [k |-> 1, ab |-> 2][x \o y]; x \o y \in STRING; ToString(<<x, y \o "!">>)`,
+  ],
+  ["strings", "numbers", String.raw`SubSeq(x, y, y + 1); SubSeq(x, 2, y); x \o ToString(y); <<y>> \o x`],
+  [
+    "sets",
+    "sequences",
+    String.raw`Permutations(x); SetToSeqs(x); SelectInSubSeq(y, 1, Len(y), LAMBDA e : e \in x); SeqOf(x, Len(y))`,
+  ],
   ["numbers", "numbers", "x ^ y"],
   ["edges", "edges", String.raw`x % y; x \div (IF y = -1 THEN 0 ELSE y); x < y; x <= y; x > y; x >= y; 0 \in x..y`],
   [
@@ -44,7 +57,7 @@ const NATIVES: Cases = [
     "sets",
     String.raw`x \in SUBSET y; x \in SUBSET SUBSET y; <<>> \in Seq(y); <<>> \in [x -> y]; m \in x \X y; m \in [k : y];
     x \subseteq y \cup x; x \subseteq x \ y; 1 \in x \cup y; 1 \in x \cap y; 1 \in {a \in y : a \in x}; [x -> y];
-    x \subseteq DOMAIN [a \in y |-> 0]; \A a \in x, b \in y : a < b; 1 \in UNION {x, y}`,
+    y \in SUBSET ((SUBSET x) \ y); x \subseteq DOMAIN [a \in y |-> 0]; \A a \in x, b \in y : a < b; 1 \in UNION {x, y}`,
   ],
   [
     "keys",
@@ -54,16 +67,20 @@ const NATIVES: Cases = [
   ],
 ];
 
-/** These also fail where the evaluator has a value: a number of more than 31 bits, or a difference of other functions. */
+/**
+ * These also fail where the evaluator has a value: a number of more than 31 bits, a difference of other functions, or a
+ * union of different kinds that it does not build.
+ */
 const PARTIAL: Cases = [
   ["bags", "bags", "x (-) y"],
+  ["sets", "sets", String.raw`x \in SUBSET ((x \X x) \cup y)`],
   ["edges", "edges", String.raw`x + y; x - y; x * y; x \div y; -x; (x * y) % 7; (x + y) - y`],
   ["edges", "exponents", "x ^ y"],
   ["largeBags", "largeBags", "x (+) y; BagCardinality(x)"],
 ];
 
-const REFUSED = /n % 2 = 0|THEN Nat|SelectLastInSeq|FoldBag|IsABag/;
-const REFUSED_WITH_CONSTANTS = /\\in Int :|\\subseteq (y \\cup x|x \\ y)|\\in UNION/;
+const REFUSED = /THEN Nat/;
+const REFUSED_WITH_CONSTANTS = /\\in UNION/;
 /** The inner function is built, so it fails for a key that the evaluator never reads. */
 const NESTED = /\[x\]\[y\]/;
 

@@ -46,11 +46,9 @@ describe.each(CODES)("the verification of SYMMETRY with %s", (code) => {
     ["a CHOOSE of numbers", "Inv == (CHOOSE k \\in 0..3 : \\E p \\in P : n[p] = k) < 4"],
     ["a CHOOSE with one candidate", "Inv == \\A p \\in P : p = CHOOSE q \\in P : q = p /\\ n[q] = n[p]"],
     ["a field that all candidates share", "Inv == (CHOOSE r \\in Pairs : \\A p \\in P : n[p] <= r.n).n < 4"],
-  ])("allows %s", async (name, definitions) => {
+  ])("allows %s", async (_, definitions) => {
     const { engine, counts } = await checkLowered(code, counters(definitions));
-    // Interned code lacks `chosen-fields`.
-    const isLowered = code === "lowering" || !name.startsWith("a field");
-    expect([engine.isLowered === true, counts.states]).toEqual([isLowered, 20]);
+    expect([engine.isLowered, counts.states]).toEqual([true, 20]);
   });
 
   // These keep the symmetry, but only a comparison with the images of each state shows that.

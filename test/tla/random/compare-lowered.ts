@@ -1,9 +1,10 @@
 import { cached } from "../../../src/base/cached.js";
 import { isStackOverflow } from "../../../src/base/limits.js";
 import { present } from "../../../src/base/present.js";
-import type { CompiledModel } from "../../../src/engine/abi/abi.js";
+import { unlessThrown } from "../../../src/base/unless-thrown.js";
+import type { CompiledModel, EmitTarget, EmittedFunctions } from "../../../src/engine/abi/abi.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
-import type { TransitionSystem, Truth } from "../../../src/engine/transition-system.js";
+import type { Fault, TransitionSystem, Truth } from "../../../src/engine/transition-system.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
 import { tla } from "../../../src/languages/tla/language.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
@@ -59,6 +60,26 @@ export function compareLowered(model: TlaModel, isInterned = false): Compared | 
   }
 }
 
+/** Compares only a compiled `Init`. Undefined if the evaluator finds no state for a sample. */
+export function compareInitial(model: TlaModel): Compared | Unsupported | undefined {
+  const limits = { maxNodes: 20_000, isInterned: true, initial: "solved", isOver: () => false } as const;
+  const lowering = unlessThrown([Unsupported], () => present(tla.evaluating?.lowering)(model, [], limits));
+  try {
+    const compiled = lowering?.lower().compiled;
+    if (compiled?.writeInitial === undefined) return undefined;
+    const write = (target: EmitTarget) => {
+      const written = present(compiled.writeInitial?.(target));
+      const { initial } = written;
+      return { ...written, expand: initial, checkState: initial, mayTerminate: initial } as EmittedFunctions;
+    };
+    const comparison = new Comparison(model, tla.engine(model, []).system, { ...compiled, write });
+    return { states: comparison.compareInitial(), failures: comparison.failures, widenings: 0 };
+  } catch (error) {
+    if (error instanceof Unsupported) return error;
+    throw error;
+  }
+}
+
 /** What the evaluator gives for one action or predicate. Verdicts are written like those of `Instance`. */
 interface Expected {
   readonly events: (State | string)[];
@@ -85,10 +106,24 @@ class Comparison {
   }
 
   /** Returns the number of states. */
+  compareInitial(): number {
+    const expected: Expected = { events: [] };
+    this.#evaluate(expected, () => {
+      let truth: Truth = true;
+      const onFault = (fault: Fault): boolean => {
+        truth = fault;
+        return true;
+      };
+      this.system.initial({ state: (state) => expected.events.push(state) > 0, fault: onFault });
+      return truth;
+    });
+    this.#compare("Init", undefined, expected, this.#call("initial").events);
+    return this.#states.size;
+  }
+
+  /** Returns the number of states. */
   run(): number {
-    const events: Expected["events"] = [];
-    this.system.initial({ state: (state) => events.push(state) > 0, fault: () => events.push("error") > 0 });
-    this.#compare("Init", undefined, { events }, this.#call("initial").events);
+    this.compareInitial();
     for (const [words, state] of this.#states) {
       const { error, warning, result } = this.failures;
       this.#instance.all.set(words.split(",").map(Number), STATE / 4);

@@ -1,12 +1,13 @@
-import { describe, expect, test } from "vitest";
+import { afterEach, describe, expect, test, vi } from "vitest";
 import { cached } from "../../../src/base/cached.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
-import { CODES, type Code, checkForced } from "../../check/lowered/both.js";
-import { RULES_OF_TLC } from "../packed/modules.js";
+import { costlyConstants } from "../../../src/tla/evaluate/costly-constants.js";
+import { CODES, type Code, checkForced, checkSwitched } from "../../check/lowered/both.js";
+import { comparable, RULES_OF_TLC } from "../packed/modules.js";
 import type { RandomModel } from "../temporal/random-temporal.js";
-import { type Compared, compareLowered, modelOf } from "./compare-lowered.js";
+import { type Compared, compareInitial, compareLowered, modelOf } from "./compare-lowered.js";
 import { randomTwins } from "./modules.js";
-import { randomOperatorModule } from "./operator-modules.js";
+import { NOT_INITIAL, NOT_INTERNED, randomOperatorModule } from "./operator-modules.js";
 import { randomViews } from "./views.js";
 
 /* `MODULES=2000 npx vitest run test/tla/random/lowered` compares more modules. A few take minutes to unroll. */
@@ -23,9 +24,6 @@ function flavourOf(seed: number) {
   if (seed % 10 >= 8) return seed % 2 === 0 ? "instances" : "trap";
   return seed % 2 === 0 ? "typed" : "ill-typed";
 }
-
-/** Interned code refuses a whole module for one of these. */
-const NOT_INTERNED = /P_1|\d{10}|ToString|IsABag|FoldBag|Select\w*InS/;
 
 function filesOf(seed: number, code: Code): RandomModel {
   const flavour = flavourOf(seed);
@@ -65,6 +63,39 @@ describe.each(CODES)("%s", (code) => {
 
   test.each(SEEDS.filter((seed) => seed % 20 < 2))("a check of seed %i is the same without lowering", async (seed) => {
     await checkForced(() => modelOf(filesOf(seed, code)), { continue: true }, code);
+  });
+});
+
+describe("interned code", () => {
+  const { units } = costlyConstants;
+  const areMostCompiled = (results: readonly (Compared | Unsupported)[]): boolean =>
+    2 * results.filter((each) => !(each instanceof Unsupported) && each.failures.result === 0).length > results.length;
+
+  afterEach(() => {
+    vi.unstubAllEnvs();
+    costlyConstants.units = units;
+  });
+
+  test.each(["typed", "ill-typed", "composed"] as const)("agrees with the evaluator in the nursery: %s", (flavour) => {
+    vi.stubEnv("EVERYSTEP_FORCE", "nursery");
+    const modules = SEEDS.map((seed) => randomOperatorModule(seed, flavour, NOT_INTERNED));
+    expect(areMostCompiled(modules.map((files) => compareLowered(modelOf(files), true)))).toBe(true);
+  });
+
+  test("solves `Init` as the evaluator does", () => {
+    vi.stubEnv("EVERYSTEP_FORCE", "compiled-init");
+    const modelFor = (seed: number) =>
+      modelOf(randomOperatorModule(seed, "initial", NOT_INITIAL), { countsWitnesses: seed % 3 === 0 });
+    const results = SEEDS.flatMap((seed) => [seed, -seed]).flatMap((seed) => compareInitial(modelFor(seed)) ?? []);
+    expect([results.length > SEEDS.length / 4, areMostCompiled(results)]).toEqual([true, true]);
+  });
+
+  test.each(SEEDS.filter((seed) => seed % 3 === 0))("has the constants of seed %i", async (seed) => {
+    const files = randomOperatorModule(seed, seed % 2 === 0 ? "typed" : "ill-typed", NOT_INTERNED);
+    const resultOf = async () => comparable(await checkSwitched("OFF", modelOf(files), { continue: true }));
+    const expected = await resultOf();
+    costlyConstants.units = 0;
+    expect(await resultOf()).toEqual(expected);
   });
 });
 

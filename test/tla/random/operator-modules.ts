@@ -20,10 +20,11 @@ import {
  * random action. So the graph is small, whatever the action computes.
  *
  * A module with a trap can also count up to `TRAP_DEPTH`, and start again. Only there do its ill-typed parts apply.
- * A module with a log uses a sequence of records as a set, and can stutter.
+ * A module with a log uses a sequence of records as a set, and can stutter. The actions of a composed one take two
+ * steps at once. An initial one has the forms of actions in its `Init`.
  */
 
-export type Flavour = "typed" | "ill-typed" | "trap" | "log";
+export type Flavour = "typed" | "ill-typed" | "trap" | "log" | "composed" | "initial";
 
 /** More steps than a sample takes in a row. */
 const TRAP_DEPTH = 3000;
@@ -42,6 +43,11 @@ interface Scope {
   readonly isIllTyped?: boolean;
   readonly mayWarn?: boolean;
 }
+
+/** Interned code refuses a whole module for one of these. */
+export const NOT_INTERNED = /P_1|\d{10}|RECURSIVE \?f/;
+/** The same, with the forms that have no meaning in `Init`. */
+export const NOT_INITIAL = new RegExp(`${NOT_INTERNED.source}|UNCHANGED|ENABLED|_\\$var|Assign`);
 
 /** @param omitted matches the forms that the module does not use */
 export function randomOperatorModule(seed: number, flavour: Flavour, omitted?: RegExp): RandomModel {
@@ -84,7 +90,7 @@ class Generator {
     const names = [...this.#variables, ...logs.map((text) => ({ text, type: present(this.#variables[2]).type }))];
     const scope = { names, depth: 1, isIllTyped: this.#flavour === "ill-typed" };
     const pools = this.#variables.map(({ type }) => this.#pool(type, scope));
-    this.#lines.push(`Init == n = 0 /\\ ${this.#start(pools, "")}`);
+    this.#lines.push(`Init == n = 0 /\\ ${this.#flavour === "initial" ? this.#solved() : this.#start(pools, "")}`);
     const actions = this.#parts("n = 0", scope);
     if (this.#flavour === "trap") actions.push(...this.#trap(pools, scope));
     if (this.#flavour === "log") actions.push("UNCHANGED <<n, x, y, z>>");
@@ -114,6 +120,15 @@ class Generator {
     return choices.map((each) => `(${each?.join(" \\/ ")})`).join(" /\\ ");
   }
 
+  /** Each variable can depend on those before it. */
+  #solved(): string {
+    const conjuncts = this.#variables.map((assigned, at) => {
+      const names = [{ text: "n", type: "int" }, ...this.#variables.slice(0, at)];
+      return this.#expression(`action.${assigned.type}`, { names, depth: at === 0 ? 2 : 1, assigned });
+    });
+    return conjuncts.join(" /\\ ").replaceAll("'", "");
+  }
+
   #trap(pools: readonly (readonly string[])[], scope: Scope): string[] {
     const firsts = pools.map((pool) => pool.slice(0, 1));
     return [
@@ -138,6 +153,16 @@ class Generator {
     }
     if (this.#random(8) === 0) claim("CONSTRAINT", `n < 0 => ${test(0)}`);
     if (this.#random(8) === 0) claim("ACTION_CONSTRAINT", step());
+    const composed = (): string => {
+      const half = (after: number) => `(n' = ${after} /\\ ${this.#action(this.#of(...this.#variables), scope)})`;
+      return `(${half(1)} \\cdot ${half(-1)})`;
+    };
+    if (this.#flavour === "composed") {
+      const action = this.#define("Both", composed());
+      claim("PROPERTY", `[][${action} \\/ ${this.#expression("bool", within(scope, primed))}]_n`);
+      claim("INVARIANT", `n = 0 /\\ ENABLED ${action} => ${test(0)}`);
+      return [action, composed()].map((each) => this.#define("Act", `${condition} /\\ ${each}`));
+    }
     return this.#variables.map((variable) =>
       this.#define("Act", `${condition} /\\ n' = -1 /\\ ${this.#action(variable, scope)}`),
     );

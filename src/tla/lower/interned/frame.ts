@@ -134,7 +134,8 @@ export class Frame {
         if (isCostly(expr)) this.unit.procedures.cost += 1;
         return isLogical(term) ? boolean(logical(term, this)) : computed(term, this);
       });
-      return LOOPS.has(expr.kind) ? this.#kept(term, code) : code;
+      // A set that is only counted is a temporary value of the count.
+      return LOOPS.has(expr.kind) || (isCount(expr) && !this.#isSmall(term)) ? this.#kept(term, code) : code;
     });
   }
 
@@ -145,8 +146,7 @@ export class Frame {
 
   /** The value of what a name stands for. All uses share its code and its results. */
   meaning(term: Term): Word {
-    const { analysis } = this.context.run;
-    const isDirect = LOOPS.has(term.expr.kind) || this.isFixed(term) || analysis.facts(term).size < MIN_SHARED;
+    const isDirect = LOOPS.has(term.expr.kind) || isCount(term.expr) || this.isFixed(term) || this.#isSmall(term);
     return isDirect ? this.value(term) : this.#kept(term, this.value(term));
   }
 
@@ -224,6 +224,10 @@ export class Frame {
     return !isEnumerable(heap, value) || (withoutError(() => cardinality(heap, value)) ?? 0) > MAX_CONSTANT;
   }
 
+  #isSmall(term: Term): boolean {
+    return this.context.run.analysis.facts(term).size < MIN_SHARED;
+  }
+
   #variable(index: number): Word {
     const value = load(this.now + 4 * index);
     return this.context.isPrimed ? named(value, (word) => choice(word, word, failed)) : value;
@@ -254,6 +258,10 @@ export class Frame {
 
 /** The nodes that at most select a value, or compute a number. */
 const QUICK: ReadonlySet<string> = new Set(["call", "let", "instance", "if", "case", "apply", "and", "or"]);
+
+function isCount(expr: Expr): boolean {
+  return expr.kind === "native" && expr.name === "Cardinality";
+}
 
 function isCostly(expr: Expr): boolean {
   if (expr.kind === "native") return expr.module !== "Naturals" && expr.name !== "Len";
