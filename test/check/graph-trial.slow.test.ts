@@ -24,11 +24,9 @@ function onGraphCode(listener: () => void): void {
   });
 }
 
-/** Lets graph code fail, except for the first `spared` times. */
-function failGraphCode(error: () => Error, spared = 0): void {
-  let left = spared;
+function failGraphCode(error: () => Error): void {
   onGraphCode(() => {
-    if (left-- <= 0) throw error();
+    throw error();
   });
 }
 
@@ -39,13 +37,22 @@ const flip = modelOf(`spec S
   property Never: eventually x == 2`);
 const variant: InternalOptions = { isVariant: true, maxStates: 1000, continue: true, engine: "generated" };
 
-test("a small variant writes its graph code once, and another search twice", async () => {
+test("a search writes its graph code once, and twice if it may be refused", async () => {
   const written = vi.fn();
   onGraphCode(written);
   await checkClaims(flip, variant);
   expect(written).toHaveBeenCalledTimes(1);
+  await checkClaims(flip, { continue: true });
+  expect(written).toHaveBeenCalledTimes(2);
   await checkClaims(flip, { ...variant, maxStates: 1_000_000 });
-  expect(written).toHaveBeenCalledTimes(3);
+  expect(written).toHaveBeenCalledTimes(4);
+});
+
+test.each(FAILURES)("the interpreter answers for a spec whose graph code is %s", async (_, error) => {
+  failGraphCode(error);
+  const { engine, claims } = await check(flip, { continue: true, workers: 1 });
+  expect(engine).toMatchObject({ name: "reference", refused: tooLarge().construct });
+  expect(claims.slice(-2).map(({ status }) => status)).toEqual(["holds", "fails"]);
 });
 
 test.each(FAILURES)("the interpreter answers for a variant whose graph code is %s", async (_, error) => {
@@ -57,12 +64,9 @@ test.each(FAILURES)("the interpreter answers for a variant whose graph code is %
   expect(claims.slice(-2).map(({ status }) => status)).toEqual(["holds", "fails"]);
 });
 
-test.each([
-  ["all its searches", 0, "reference"],
-  ["its variant", 1, "generated"],
-])("renumbering decides a spec if the graph code of %s is too large", async (_, spared, name) => {
+test("renumbering decides a spec whose graph code is too large", async () => {
   const bakery = modelOf(readFileSync("examples/bakery.steps", "utf8"));
   const { claims, counts } = await check(bakery, { workers: 1 });
-  failGraphCode(tooLarge, spared);
-  expect(await check(bakery, { workers: 1 })).toMatchObject({ status: "holds", claims, counts, engine: { name } });
+  failGraphCode(tooLarge);
+  expect(await check(bakery, { workers: 1 })).toMatchObject({ status: "holds", claims, counts });
 });

@@ -2,7 +2,7 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
 import { type CompiledModel, FAULT, TRUE } from "../../engine/abi/abi.js";
-import { Unsupported } from "../../engine/abi/unsupported.js";
+import { asUnsupported, Unsupported } from "../../engine/abi/unsupported.js";
 import type { Engine } from "../../engine/engine.js";
 import {
   type Atom,
@@ -151,8 +151,9 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     this.#conditions = conditions.map((each) => ({ about: each.about, index: atoms[each.about].push(each) - 1 }));
     this.#ofStates = atoms.state;
     this.#ofSteps = source.labels ? [] : atoms.step;
-    this.#builder = previous ? previous.#builder : this.#withMemory(() => this.#beginGraph());
-    this.#stepTable = previous ? previous.#stepTable : this.#withMemory(() => this.#beginStepTable());
+    const begin = <T>(write: () => T) => this.#withMemory(() => written(write));
+    this.#builder = previous ? previous.#builder : begin(() => this.#beginGraph());
+    this.#stepTable = previous ? previous.#stepTable : begin(() => this.#beginStepTable());
     this.#mappedSteps = previous ? previous.#mappedSteps : new Map();
     const arena = this.#builder?.arena ?? new Arena();
     const { loss } = source.labels ?? semantics.fairness;
@@ -319,7 +320,7 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
   abstractSteps(refined: RefinedSpec): MappedSteps {
     const { retained, compiledModel } = this.#source;
     const compile = () => new MappedSteps(retained, present(compiledModel.mappedSteps?.(refined)), this.growth.arena);
-    return cached(this.#mappedSteps, refined.parts, compile);
+    return cached(this.#mappedSteps, refined.parts, () => written(compile));
   }
 
   holdsIn(claim: number, state: number): Truth {
@@ -382,5 +383,14 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
       this.cut = "memory";
       return undefined;
     }
+  }
+}
+
+/** Code that is too deep for the stack is unsupported, and no lack of memory. */
+function written<T>(write: () => T): T {
+  try {
+    return write();
+  } catch (error) {
+    throw asUnsupported(error) ?? error;
   }
 }

@@ -57,7 +57,9 @@ export function provideTokens(module: ModuleContext, ranks: ReadonlyMap<string, 
 
 /** Returns the items of the node of a text. */
 export function unitsOf(text: string): number[] {
-  return Array.from({ length: text.length }, (_, at) => (text.charCodeAt(at) << 1) | 1);
+  const units: number[] = [];
+  for (let at = 0; at < text.length; at++) units.push((text.charCodeAt(at) << 1) | 1);
+  return units;
 }
 
 /** The addresses of two tables of texts: one by rank, and one with the first of each chain. */
