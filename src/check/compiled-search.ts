@@ -228,7 +228,10 @@ export class CompiledSearch<S> extends ReplayedEvents<S> implements PausableSear
     // A checkpoint lacks the early rows. They are replayed unless time or memory is short.
     const mayReplay = this.counters.end === "max-states" && this.counters.depth <= MAX_REPLAYED_DEPTH;
     if (isByNumber && mayReplay && rows.length < numbers.length) return numbers.map((each) => () => this.state(each));
-    return rows.map((decode) => () => this.engine.stateOf(decode()));
+    return rows.map((decode) => () => {
+      const state = decode();
+      return state instanceof Int32Array ? present(this.engine.ids).stateOf(state) : this.engine.stateOf(state);
+    });
   }
 
   protected arrival(number: number): Arrival {
