@@ -26,10 +26,19 @@ export interface LoweredGraph<S> {
 export function verifyLoweredGraph<S>(lowered: LoweredGraph<S>, first: number, end: number): void {
   refuseFailures(lowered, first, end);
   for (let number = first; number < end; number += Math.min(1 + (number >>> 2), MAX_GAP)) {
-    if (lowered.graph.isOpen(number)) continue;
-    if (!hasSameTruths(lowered, number) || !hasSameSteps(lowered, number))
-      throw new Error("lowered code and the evaluator disagree about a temporal formula");
+    if (!lowered.graph.isOpen(number)) requireSame(hasSameTruths(lowered, number) && hasSameSteps(lowered, number));
   }
+  // Other code finds the truths in a state without steps, so these states have a sample of their own.
+  const ofOpen = { ...lowered, tables: lowered.tables.filter(({ isUsedIfOpen }) => isUsedIfOpen) };
+  for (let number = first, open = 0, due = 0; number < end && ofOpen.tables.length > 0; number++) {
+    if (!lowered.graph.isOpen(number) || open++ < due) continue;
+    requireSame(hasSameTruths(ofOpen, number));
+    due += Math.min(1 + due, MAX_GAP);
+  }
+}
+
+function requireSame(isSame: boolean): void {
+  if (!isSame) throw new Error("lowered code and the evaluator disagree about a temporal formula");
 }
 
 /** A failure may stand for a warning, which only the evaluator reports. */

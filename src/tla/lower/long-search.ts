@@ -45,9 +45,13 @@ export function isLongSearch(
   };
   const search = (): boolean => {
     for (let at = 0; at < initial.length; at += now.length) add(initial.subarray(at, at + now.length));
-    for (const state of found.values()) {
+    const areClaimsTrue = (state: Int32Array): boolean => {
       now.set(state);
-      if (!areTrue(ofStates)) return false;
+      return areTrue(ofStates);
+    };
+    if (hasMore && ![...found.values()].every(areClaimsTrue)) return false;
+    for (const state of found.values()) {
+      if (!areClaimsTrue(state)) return false;
       if (!areTrue(constraints)) continue;
       const before = steps;
       if (!machine.successors({ state: visit, fault: () => false })) return steps > work;

@@ -16,7 +16,7 @@ import { OPERATIONS } from "../../../src/tla/lower/interned/library.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { ReadyThreads } from "../../support/threads.js";
 import { comparable, compiled, modelOf } from "../../tla/packed/modules.js";
-import { checkSwitched } from "./both.js";
+import { CODES, checkForced, checkSwitched } from "./both.js";
 
 /* Searches that run on interned code from their first state. */
 
@@ -87,6 +87,8 @@ const ring = (size: number, more = "") => String.raw`VARIABLES x, y
   Next == Turn \/ \E k \in 0..2 : Step(k)
   ${more}`;
 
+const MANY_STARTS = String.raw`VARIABLE x  Init == x \in 1..5000  Next == x' = x  Inv == x # 100`;
+
 describe("a search", () => {
   test("that is long has one module, and one evaluator", async () => {
     const successors = vi.spyOn(Machine.prototype, "successors");
@@ -99,6 +101,7 @@ describe("a search", () => {
   test.each([
     ["is short", ring(6), OPEN],
     ["soon meets a violation", ring(60, "Inv == x < 3"), `${OPEN} INVARIANT Inv`],
+    ["has a violation among its first initial states", MANY_STARTS, `${OPEN} INVARIANT Inv`],
     ["soon meets a warning", ring(60, "Inv == [<<1>> EXCEPT ![x] = 2] # <<>>"), `${OPEN} INVARIANT Inv`],
   ])("that %s has only the evaluator", async (_, body, config) => {
     expect((await start(body, config)).modules).toEqual(["evaluator"]);
@@ -137,6 +140,13 @@ describe("the graph", () => {
     });
   });
 
+  test.each(CODES)("has the truths in a state outside the constraint, with %s", async (code) => {
+    const body = live("TRUE", "[](y = 0 => ~<>(y = 7))");
+    const config = { name: "M.cfg", text: `${CONFIG} CONSTRAINT Near` };
+    const { status, engine } = await checkForced(() => modelOf(body, "", { config }), {}, code);
+    expect([status, engine.isLowered]).toEqual(["fails", true]);
+  });
+
   test("has the error of a guard of fairness that no step depends on", async () => {
     const body = live(String.raw`WF_x(10 \div (59 - x) >= 0 /\ Step(0))`);
     expect(await start(body, CONFIG)).toMatchObject({ status: "fails", isLowered: false });
@@ -167,6 +177,11 @@ describe("`Init`", () => {
     [ALL, "f # <<3, 3, 3, 3, 3, 2>>", "fails"],
   ])("is compiled if it has many states: %s", async (init, inv, status) => {
     expect(await start(table(init, inv), CONFIG)).toEqual({ status, isLowered: true, modules: ["interned", "Init"] });
+  });
+
+  test("has no warning of a constant that it never reaches", async () => {
+    const init = String.raw`${ALL} /\ (f[1] > 9 => [<<1>> EXCEPT ![2] = 2] # <<>>)`;
+    expect(await start(table(init), CONFIG)).toMatchObject({ status: "holds" });
   });
 
   test("leaves a late error to the evaluator", async () => {

@@ -1,6 +1,6 @@
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Local } from "../../../wasm/function-builder.js";
-import { sizeOf as sizeOfConstant, type Value } from "../../values/index.js";
+import { type Heap, sizeOf as sizeOfConstant, type Value } from "../../values/index.js";
 import { operand } from "../../values/lazy-sets.js";
 import * as Tag from "../../values/nodes.js";
 import { MAX_EAGER_INTERVAL } from "../../values/set-operations.js";
@@ -123,6 +123,17 @@ export function constantSet(set: Value | undefined, frame: Frame): Described {
   const isSimple = tag >= Tag.NATURALS && tag <= Tag.STRINGS;
   const isIn = (element: Local): Word => later(() => same(test(element), TRUE));
   return { has: isSimple ? testOf(set, tag, frame) : isIn, build, isLazy: true };
+}
+
+/** True if the test of a constant set, by its value alone, would build a filter in it. */
+export function hasFilter(heap: Heap, set: Value | undefined): boolean {
+  if (set === undefined) return false;
+  const tag = heap.header(set) & Tag.TAG;
+  const isIn = (at: number): boolean => hasFilter(heap, operand(heap, set, at));
+  if (tag === Tag.SUBSETS || tag === Tag.SEQUENCES) return isIn(0);
+  if (tag === Tag.FUNCTIONS) return isIn(1);
+  if (tag !== Tag.PRODUCT) return tag === Tag.FILTERED;
+  return Array.from({ length: sizeOfConstant(heap, operand(heap, set, 0)) }, (_, at) => at + 1).some(isIn);
 }
 
 function testOf(set: Value, tag: number, frame: Frame): Described["has"] {

@@ -174,7 +174,8 @@ export class Frame {
           if (compile !== undefined && operands.length > 0) return;
           translation.onKept?.({ term: termWith(cells), cells: [...cells, ...free], address, entries: 1 << bits });
         };
-        return { body: compile?.(cells) ?? this.value(termWith(cells)), inputs, bits, onTable };
+        const isFunction = general.expr.kind === "function" && compile !== undefined && operands.length > 0;
+        return { body: compile?.(cells) ?? this.value(termWith(cells)), inputs, bits, onTable, isFunction };
       });
     });
   }
@@ -213,12 +214,13 @@ export class Frame {
 
   constant(value: Value | undefined): Word {
     const { heap } = this.context.run;
-    const forced = value && withoutError(() => (this.isLarge(value) ? refuseLarge() : force(heap, value)));
+    const forced =
+      value && withinEffort(this.context, () => (this.#isLarge(value) ? refuseLarge() : force(heap, value)));
     return forced === undefined ? failed : this.unit.constants.of(forced);
   }
 
   /** True for a set that is too costly to build. */
-  isLarge(value: Value): boolean {
+  #isLarge(value: Value): boolean {
     const { heap } = this.context.run;
     if (isExplicit(heap, value) || kindOf(heap, value) !== "set") return false;
     return !isEnumerable(heap, value) || (withoutError(() => cardinality(heap, value)) ?? 0) > MAX_CONSTANT;

@@ -58,7 +58,8 @@ export class Recording {
     const signature = { parameters: ["i32", "i32"], results: ["i32"] } as const;
     const [emit, add] = [target.module.function(signature), target.module.function(signature)];
     const context = lowered.contextOf({ ...target, host: { ...target.host, emit } });
-    const [next, limit, start] = [context.allocate(4), context.allocate(4), context.allocate(stepLogSizes.worker)];
+    const room = Math.max(stepLogSizes.worker, 4 * (context.layout.packed + 1));
+    const [next, limit, start] = [context.allocate(4), context.allocate(4), context.allocate(room)];
     this.context = context;
     this.cells = { next, limit, start, end: start + stepLogSizes.worker };
     this.#atoms = LoweredAtoms.of(lowered);
