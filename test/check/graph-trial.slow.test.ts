@@ -37,20 +37,22 @@ const flip = modelOf(`spec S
   property Never: eventually x == 2`);
 const variant: InternalOptions = { isVariant: true, maxStates: 1000, continue: true, engine: "generated" };
 
-test("a search writes its graph code once, and twice if it may be refused", async () => {
+test("a search writes its graph code once, and twice if a late failure would lose something", async () => {
   const written = vi.fn();
   onGraphCode(written);
   await checkClaims(flip, variant);
   expect(written).toHaveBeenCalledTimes(1);
-  await checkClaims(flip, { continue: true });
+  await checkClaims(flip, {});
   expect(written).toHaveBeenCalledTimes(2);
-  await checkClaims(flip, { ...variant, maxStates: 1_000_000 });
+  await checkClaims(flip, { engine: "generated" });
   expect(written).toHaveBeenCalledTimes(4);
+  await checkClaims(flip, { continue: true });
+  expect(written).toHaveBeenCalledTimes(6);
 });
 
 test.each(FAILURES)("the interpreter answers for a spec whose graph code is %s", async (_, error) => {
   failGraphCode(error);
-  const { engine, claims } = await check(flip, { continue: true, workers: 1 });
+  const { engine, claims } = await check(flip, { workers: 1 });
   expect(engine).toMatchObject({ name: "reference", refused: tooLarge().construct });
   expect(claims.slice(-2).map(({ status }) => status)).toEqual(["holds", "fails"]);
 });
