@@ -27,6 +27,7 @@ test("it fails if two of many elements cannot be compared", async () => {
 
 test.each([
   ["unites many sets", String.raw`\A S \in {{{x + i} : i \in 1..60000}} : UNION S = (x + 1)..(x + 60000)`],
+  ["unites many that overlap", String.raw`\A S \in {{i..(i + 300) : i \in x..1100}} : UNION S = x..1400`],
   [
     "finds each key of a large function, and no other",
     String.raw`\A T \in {[p \in (1..250) \X (1..250) |-> x + 1000 * p[1] + p[2]]} :
