@@ -38,7 +38,8 @@ export class Instances {
     return this.#edges.isFull;
   }
 
-  find(site: ValueSite, inputs = site.inputs): Probe | undefined {
+  find(site: ValueSite): Probe | undefined {
+    const { inputs } = site;
     if (inputs.length === 0) return site.only;
     const edges = this.#edges;
     let node = site.number;

@@ -121,7 +121,7 @@ function builtUnasked(argument: Term, formula: TermOf<"function">, context: Cont
 /** Makes `builtUnasked` one read. Otherwise a tree would evaluate its entries in other states, with their warnings. */
 function asOneRead(argument: Term, formula: TermOf<"function">, context: Context): Code {
   const { memo } = present(context.memo);
-  const site = valueSite(argument, context, (_, own) => builtUnasked(argument, formula, own), undefined, true);
+  const site = valueSite(argument, context, (_, own) => builtUnasked(argument, formula, own), true);
   return () => {
     const found = memo.valueOf(site);
     return found === FALSE ? UNSET : found;
