@@ -228,7 +228,7 @@ describe("interned code", () => {
   test("asks once for each set of arguments", async () => {
     const run = vi.spyOn(present(nativeOf("TLC", "ToString")), "run");
     vi.spyOn(LoweredGuard.prototype, "onSample").mockImplementation(() => {});
-    const model = modelOf(ring(60, 'Inv == ToString(y) # "9"'), `${OPEN} INVARIANT Inv`);
+    const model = modelOf(ring(60, 'Inv == ToString(<<y>>) # "9"'), `${OPEN} INVARIANT Inv`);
     const { engine, counts } = await checkSwitched("FORCE", model, {}, "interning");
     expect([engine.isLowered, counts.states, run.mock.calls.length]).toEqual([true, 480, 8]);
   });
@@ -238,8 +238,8 @@ describe("interned code", () => {
     const threads = Object.assign(new ReadyThreads(), { fork: () => own });
     onTestFinished(() => [own, threads].forEach((each) => void each.end()));
     const body = String.raw`VARIABLES a, b
-      Init == a \in {ToString(i) : i \in 1..100} /\ b = ""
-      Next == \E i \in 1..200 : b = "" /\ b' = ToString(i % 100) \o "." /\ a' = a`;
+      Init == a \in {ToString(<<i>>) : i \in 1..100} /\ b = ""
+      Next == \E i \in 1..200 : b = "" /\ b' = ToString(<<i % 100>>) \o "." /\ a' = a`;
     const options = { workers: 2, threads };
     const { counts, engine } = await checkSwitched("FORCE", modelOf(body, OPEN), options, "interning");
     expect([counts.states, engine.isLowered, own.started]).toEqual([10_100, true, 1]);

@@ -26,6 +26,7 @@ const NATIVES: Cases = [
     String.raw`x \o y; Len(x \o y); Tail(x); x \o y = "isDone"; {x, y, x \o y}; CHOOSE s \in {x, y \o x} : TRUE;
     (x \o y) :> 1 @@ [k |-> 2]; [k |-> 1, ab |-> 2][x \o y]; x \o y \in STRING; ToString(<<x, y \o "!">>)`,
   ],
+  ["edges", "few", "ToString(x); ToString(y); Len(ToString(x))"],
   ["strings", "numbers", String.raw`SubSeq(x, y, y + 1); SubSeq(x, 2, y); x \o ToString(y); <<y>> \o x`],
   [
     "sets",

@@ -9,7 +9,20 @@ import { withValues } from "./binders.js";
 import type { Frame } from "./frame.js";
 import { FOLDS, OPERATIONS, type Operator } from "./library.js";
 import { fail, failed, numberOf, TRUE } from "./runtime/nodes.js";
-import { allNamed, any, drop, instruction, inTurn, named, not, type Word, when } from "./runtime/words.js";
+import { decimalOf } from "./runtime/strings.js";
+import {
+  allNamed,
+  any,
+  bitAnd,
+  choice,
+  drop,
+  instruction,
+  inTurn,
+  named,
+  not,
+  type Word,
+  when,
+} from "./runtime/words.js";
 import { builtFromForm } from "./sets.js";
 import { hasModelValues } from "./symmetry.js";
 
@@ -52,10 +65,12 @@ export function native(term: TermOf<"native">, frame: Frame): Word {
   const operators = args.flatMap((each) => (is(each, "lambda") ? [operatorOf(each, frame)] : []));
   const values = args.flatMap((each) => (is(each, "lambda") ? [] : [frame.value(each)]));
   return allNamed(values, (...given) => {
-    const result =
+    const general =
       operation?.(...given) ??
       fold?.(operators as [Operator, Operator, Operator], ...given) ??
       frame.unit.questions.ask(term.expr, operators, given);
+    const [first = 0] = given;
+    const result = key === "TLC!ToString" ? choice(bitAnd(first, 1), decimalOf(first), general) : general;
     if (watch === undefined || isSymmetricNative(module, name)) return result;
     // The evaluator would count an event.
     const isSuspect = (found: Local): Word => any([...given, found].map((value) => hasModelValues(value)));

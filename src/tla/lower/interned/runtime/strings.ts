@@ -9,10 +9,12 @@ import {
   halt,
   isNode,
   itemOf,
+  numberOf,
   push,
   STRING_MARK,
   sizeOf,
   slot,
+  smallInteger,
   TAG_SHIFT,
   tagOf,
   top,
@@ -24,8 +26,10 @@ import {
   choice,
   differs,
   exit,
+  instruction,
   inTurn,
   later,
+  less,
   load,
   minus,
   named,
@@ -107,3 +111,23 @@ const finishString = routine((base: Local) =>
 export function stringOf(fill: Word): Word {
   return named(top.value, (base) => inTurn(push(STRING_MARK), fill, finishString(base)));
 }
+
+const [quotient, remainder] = [instruction("i32.div_u"), instruction("i32.rem_u")];
+const ZERO = "0".charCodeAt(0);
+
+const pushDigits: (number: Word) => Word = routine(
+  (number: Local) =>
+    inTurn(
+      when(less(9, number), pushDigits(quotient(number, 10))),
+      push(smallInteger(plus(remainder(number, 10), ZERO))),
+    ),
+  0,
+);
+
+/** `ToString` of an integer. */
+export const decimalOf = routine((value: Local) =>
+  named(numberOf(value), (number) => {
+    const pushSign = inTurn(push(smallInteger("-".charCodeAt(0))), assign(number, minus(0, number)));
+    return stringOf(inTurn(when(less(number, 0), pushSign), pushDigits(number)));
+  }),
+);
