@@ -185,7 +185,7 @@ test("recursion, and infinite values that outlive the names that they use", () =
   sweepValues(space, formulas, [...MODES, MOVING]);
 });
 
-test("calls of one operator share their results only if their arguments agree", () => {
+test("each call of one operator has the result for its own arguments", () => {
   const operands = list`i; j; 1; x; <<0, 2>>[i + 1]; j + 1`;
   const calls = fill(fill(list`<<Between(?, $), Span(?, $)>>`, operands), operands, "$");
   const tags = fill(
@@ -193,7 +193,7 @@ test("calls of one operator share their results only if their arguments agree", 
     list`1; "1"; "a"; TRUE; FALSE; <<4, 5>>[1]; Square[1]; Square[2]; First(i, j); First(j, i)`,
   );
   const formulas = fill(list`[i \in 0..1 |-> [j \in 1..2 |-> ?]]`, [...calls, ...tags]);
-  expectCall(Memo.prototype, "valueWith", () => sweepValues(space, formulas, [MEMOISED]));
+  expectCall(Memo.prototype, "valueOf", () => sweepValues(space, formulas, [MEMOISED]));
 });
 
 test("an infinite set can enter the code that tests it", () => {

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { requireShortcuts } from "../../support/shortcuts.js";
@@ -50,6 +50,8 @@ test.each([
   ["MAX_COPIED and MAX_SMALL", onCluster, keptNumbers, [30, 33]],
 ])("%s", async (_, search, bodyOf, sizes) => {
   requireShortcuts([search === alone ? "memo" : "cluster"]);
+  vi.stubEnv("EVERYSTEP_OFF", "lowering");
+  onTestFinished(() => void vi.unstubAllEnvs());
   for (const size of sizes) {
     const body = String.raw`${bodyOf(size)}
 Next == step < ${STEPS} /\ step' = step + 1 /\ Change`;

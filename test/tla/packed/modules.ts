@@ -1,4 +1,4 @@
-import { expect } from "vitest";
+import { expect, vi } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import type { CheckOptions } from "../../../src/check/options.js";
 import type { Outline } from "../../../src/engine/outline.js";
@@ -36,10 +36,19 @@ export function comparable(result: CheckResult): unknown {
 
 /** Checks a model with both searches, and returns their common result. */
 export async function checkBoth(model: Outline, options: CheckOptions = {}): Promise<CheckResult> {
-  const packed = await check(model, { ...diskIfForced(), ...options, engine: "generated" });
+  const checkPacked = () => check(model, { ...diskIfForced(), ...options, engine: "generated" });
+  const packed = await checkPacked();
   expect({ ...packed.engine, isLowered: undefined }).toEqual({ name: "generated", refused: undefined });
   expect(comparable(packed)).toEqual(comparable(await check(model, { ...options, engine: "reference" })));
+  // Interned code that runs from the first state would leave the evaluator's caches untested.
+  if (packed.engine.isLowered) expect(comparable(await onEvaluatorFirst(checkPacked))).toEqual(comparable(packed));
   return packed;
+}
+
+function onEvaluatorFirst<T>(run: () => Promise<T>): Promise<T> {
+  const before = process.env.EVERYSTEP_OFF;
+  vi.stubEnv("EVERYSTEP_OFF", before ? `${before},interned-start` : "interned-start");
+  return run().finally(() => vi.stubEnv("EVERYSTEP_OFF", before));
 }
 
 export function statuses({ claims }: CheckResult): Record<string, string> {
