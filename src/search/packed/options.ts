@@ -34,7 +34,7 @@ export interface PackedOptions extends Bounds, Collector, Purpose {
   readonly from?: (SavedBytes & { readonly head: { readonly search: SavedSearch } }) | undefined;
   /** True if step invariants are to be checked on the steps that `from` has taken. This needs `retainStates`. */
   readonly hasUncheckedSteps?: boolean | undefined;
-  /** If defined, hosted or lowered code records its steps and these `CompiledStatePredicates.atomNumbers` for the graph. */
+  /** If defined, TLA+ code records its steps and these `CompiledStatePredicates.atomNumbers` for the graph. */
   readonly recordedAtoms?: readonly number[] | undefined;
 }
 

@@ -11,7 +11,7 @@ import { tupleOf } from "./runtime/functions.js";
 import { failed, finish, halt, push, top } from "./runtime/nodes.js";
 import { call, choice, declare, minus, named, type Word } from "./runtime/words.js";
 
-/* Asks the library of the evaluator for the result of a pure operator that has no code. answers.ts is the other side. */
+/* Asks the evaluator's library for the result of a pure operator without code. answers.ts is the other side. */
 
 /** The binary logarithm of the answers that the code keeps for an operator. */
 const KEPT_BITS = 14;

@@ -26,7 +26,7 @@ export class LoweredAtoms {
   /** By `TlaAtom.index`. */
   readonly ofStates: readonly (Expr | undefined)[];
   readonly ofSteps: readonly LoweredStepAtom[];
-  /** By the `TlaAtom.index` of an `ENABLED`: the index of an atom of steps that is true of some branch just if it is. */
+  /** By the `TlaAtom.index` of an `ENABLED`: an atom of steps that is true of some branch just if it is. */
   readonly enablings = new Map<number, number>();
   readonly all: readonly TlaAtom[];
   readonly #lowered: LoweredCode;
