@@ -76,8 +76,9 @@ export class BatchRecorder implements StepRecorder {
 
   /** The same for compiled code, which writes the entries into its own memory. */
   copyBlock(index: number, cells: RecordingCells, expand: () => void): void {
-    const { words, start, end } = this.#setup;
-    const [views, plan, first] = [this.#views, this.#plan, words[start] ?? 0];
+    const { words, start, end, hasArchive } = this.#setup;
+    // Compiled code cannot write the flat keys that an archive needs.
+    const [views, plan, first] = [this.#views, this.#plan, words[hasArchive] ? 0 : (words[start] ?? 0)];
     views.put(cells.next, cells.start);
     views.put(cells.limit, first === 0 ? 0 : Math.min(cells.end, cells.start + 4 * (end - first)));
     try {
