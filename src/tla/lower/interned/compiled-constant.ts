@@ -30,7 +30,8 @@ import { choice, declare, inTurn, named } from "./runtime/words.js";
 const UNITS = { parts: 1 << 22, test: 1 << 14 };
 /** So many kept results of each part are tested. */
 const TESTED = 3;
-const MAX_HEAP_BYTES = 1 << 27;
+/** The most bytes of the code's values, and their most share of the evaluator's room, which needs more for them. */
+const ROOM = { bytes: 1 << 27, share: 1 / 4 };
 
 /** Returns undefined if the constant has no code, if that fails, or if the evaluator disagrees about a part. */
 export function compiledConstant(term: Term, outer: Context): Value | undefined {
@@ -57,7 +58,7 @@ function compute(term: Term, context: Context): Value | undefined {
   const memory = createMemory({ end, hasHeap: true });
   const instance = new Instance(code, memory, { hosted });
   let word = 0;
-  instance.withHeapRoom(MAX_HEAP_BYTES, () => {
+  instance.withHeapRoom(Math.min(ROOM.bytes, ROOM.share * (heap.capacity - heap.bytes)), () => {
     word = instance.call("constant") >>> 0;
   });
   if (word === 0) return undefined;
