@@ -1,4 +1,4 @@
-import { beforeEach, expect, test } from "vitest";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
 import { loweringBudget } from "../../../src/check/lowered/budget.js";
@@ -84,6 +84,8 @@ test.each([
   ["all threads start if lowering is given up", { wait: 0, memory: NEVER }, 7],
 ])("%s", async (_, budget, started) => {
   Object.assign(loweringBudget, budget);
+  vi.stubEnv("EVERYSTEP_OFF", "interned-start");
+  onTestFinished(() => void vi.unstubAllEnvs());
   const body = String.raw`VARIABLES x, y
     Init == x \in 1..600 /\ y = 0
     Next == y' = (y + 1) % 20 /\ x' = x`;
