@@ -15,9 +15,12 @@ CLASSPATH is tla2tools.jar, or a list of jars and folders. \`instances\` and the
 
 const ofOperators = (flavour) => [
   "random/operator-modules.ts",
-  ({ randomOperatorModule, NOT_INITIAL, NOT_INTERNED }, seed) => ({
-    model: randomOperatorModule(seed, flavour, flavour === "initial" ? NOT_INITIAL : NOT_INTERNED),
-  }),
+  ({ randomOperatorModule, NOT_INITIAL, NOT_INTERNED }, seed) => {
+    const { source } = flavour === "initial" ? NOT_INITIAL : NOT_INTERNED;
+    // TLC lacks the module of Apalache.
+    const model = randomOperatorModule(seed, flavour, new RegExp(`${source}|Apa!`));
+    return { model: { ...model, "M.tla": model["M.tla"].replace("Apa == INSTANCE Apalache", "") } };
+  },
 ];
 
 /** The file of each generator in test/tla/, and how it makes the model of a seed. */
@@ -73,7 +76,10 @@ function outcomeOf(results, expected, twin) {
   const keyOf = ({ status, states, violated }) => [status, states, twin && violated?.toSorted()].join();
   const agree = (other) => results.every((found) => keyOf(found) === keyOf(other));
   const isRefused = expected.status === "error";
-  if (agree(expected)) return isRefused ? "equal: an error" : `equal: ${expected.status}`;
+  const error = expected.reason?.includes("Parsing") ? "an error in the text" : "an error";
+  if (agree(expected)) return `equal: ${isRefused ? error : expected.status}`;
+  // Without an initial state, Everystep gives no verdict.
+  if (expected.states === "0" && agree({ ...expected, status: "incomplete" })) return "equal: no initial state";
   const ofTwin = twin && runTlc(twin);
   if (ofTwin && agree(ofTwin)) return `as TLC on the twin, and TLC ${isRefused ? "refuses" : "differs on"} the model`;
   return isRefused && (ofTwin ?? expected).status === "error" ? "refused by TLC" : "different";
