@@ -18,6 +18,13 @@ const programs: Readonly<Record<string, Program<never>>> = {
 /** Another thread has only the texts and the options of a variant. This makes its spec again. */
 export type SpecVariant = (spec: Spec, options: MachineOptions) => Spec;
 
+export function specWith(
+  variants: readonly SpecVariant[],
+  { input, options }: Pick<ProgramData, "input" | "options">,
+): Spec {
+  return variants.reduce((spec, vary) => vary(spec, options), specWithResets(input, options));
+}
+
 export function evaluatorWith(
   variants: readonly SpecVariant[],
   data: unknown,
@@ -29,8 +36,7 @@ export function evaluatorWith(
     host.machine.evaluator.wideSets.draws = evaluator.draws;
     return operations;
   };
-  const { input, options } = data as ProgramData;
-  const resolve = () => variants.reduce((spec, vary) => vary(spec, options), specWithResets(input, options));
+  const resolve = () => specWith(variants, data as ProgramData);
   const evaluator: HostEvaluator & Drawing = evaluatorOf(program, data as ProgramData, instance, resolve);
   return evaluator;
 }

@@ -1,10 +1,10 @@
 import { SPEC_VARIANTS } from "../../doubts/of-tla.js";
 import type { EvaluatorFactory, HostedInstance } from "../../engine/abi/hosted.js";
-import { evaluatorWith } from "../../tla/hosted.js";
+import { evaluatorWith, specWith } from "../../tla/hosted.js";
 import { answer } from "../../tla/lower/interned/answers.js";
 
 /** Builds the evaluator of an instance, in any thread. A search thread loads nothing else of TLA+. */
 export const createTlaEvaluator: EvaluatorFactory = Object.assign(
   (data: unknown, instance: HostedInstance) => evaluatorWith(SPEC_VARIANTS, data, instance),
-  { answer },
+  { answer: answer.bind(undefined, (source) => specWith(SPEC_VARIANTS, source)) },
 );

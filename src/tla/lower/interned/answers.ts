@@ -4,16 +4,25 @@ import { unlessThrown } from "../../../base/unless-thrown.js";
 import { NODE_HEADER, WORD_COUNT } from "../../../engine/abi/heap-layout.js";
 import type { HostEvaluator, HostedInstance } from "../../../engine/abi/hosted.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
+import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Memory } from "../../../wasm/memory.js";
+import type { Definition, Spec } from "../../core.js";
+import type { MachineOptions } from "../../engine/machine.js";
+import { value } from "../../evaluate/compile.js";
+import { Cell } from "../../evaluate/context.js";
+import { Evaluator } from "../../evaluate/index.js";
 import { type NativeContext, nativeOf, type Operator } from "../../library/index.js";
 import { force, Heap, type Value, ValueError, valuesOf } from "../../values/index.js";
 import { decode, encoder } from "./constants.js";
 
-/* Runs native operators for interned code, in any thread. It needs no spec. questions.ts is the other side. */
+/* Runs operators for interned code, in any thread. questions.ts is the other side. */
 
 /** `HostedCode.data` of a module that asks. */
 export interface AskedOperators {
-  readonly operators: readonly { readonly module: string; readonly name: string }[];
+  /** One without a module is no native, but one of `Spec.names`. */
+  readonly operators: readonly { readonly module: string | undefined; readonly name: string }[];
+  /** Defined if there is such an operator. */
+  readonly source: { readonly input: Spec["input"]; readonly options: MachineOptions } | undefined;
   /** `Spec.order` */
   readonly order: readonly string[];
 }
@@ -22,16 +31,30 @@ export interface AskedOperators {
 const MAX_BYTES = 1 << 23;
 
 /** Returns `evaluate(operator, tuple)`: the word of the result for a tuple of arguments, or 0 after an error. */
-export function answer(data: unknown, instance: Omit<HostedInstance, "store">): HostEvaluator["evaluate"] {
-  const { operators, order } = data as AskedOperators;
+export function answer(
+  resolve: (source: NonNullable<AskedOperators["source"]>) => Spec,
+  data: unknown,
+  instance: Omit<HostedInstance, "store">,
+): HostEvaluator["evaluate"] {
+  const { operators, order, source } = data as AskedOperators;
+  let spec: Spec | undefined;
+  const specOf = (): Spec => {
+    spec ??= resolve(present(source));
+    return spec;
+  };
   let known: Answers | undefined;
   let running = 0;
   return (number, tuple) => {
-    if (known === undefined || (running === 0 && known.heap.bytes > MAX_BYTES)) known = new Answers(order, instance);
+    if (known === undefined || (running === 0 && known.heap.bytes > MAX_BYTES))
+      known = new Answers(order, instance, specOf);
     const answers = known;
     running += 1;
     try {
-      return unlessThrown([ValueError, Unsupported], () => answers.of(number, present(operators[number]), tuple)) ?? 0;
+      return (
+        unlessThrown([ValueError, EvaluationFault, Unsupported], () =>
+          answers.of(number, present(operators[number]), tuple),
+        ) ?? 0
+      );
     } finally {
       running -= 1;
     }
@@ -43,11 +66,14 @@ class Answers {
   readonly #tokens: readonly string[];
   /** By operator, and by the tuple of its arguments. */
   readonly #results: Map<Value, Value>[] = [];
+  readonly #definitions = new Map<string, (values: readonly Value[]) => Value>();
+  #evaluator: Evaluator | undefined;
   readonly #nodes: ReturnType<typeof nodesIn>;
 
   constructor(
     order: readonly string[],
     private readonly instance: Omit<HostedInstance, "store">,
+    private readonly specOf: () => Spec,
   ) {
     this.heap = Heap.create(order);
     this.#tokens = [...this.heap.ranks.keys()];
@@ -56,8 +82,14 @@ class Answers {
 
   of(number: number, { module, name }: AskedOperators["operators"][number], word: number): number {
     const { heap } = this;
-    const native = present(nativeOf(module, name));
     const tuple = this.#decode(word);
+    this.#results[number] ??= new Map();
+    const results = this.#results[number];
+    if (module === undefined) {
+      const definition = cached(this.#definitions, name, () => this.#compile(name));
+      return this.#encode(cached(results, tuple, () => definition(valuesOf(heap, tuple))));
+    }
+    const native = present(nativeOf(module, name));
     const run = (): Value => {
       const values = valuesOf(heap, tuple);
       let operators = 0;
@@ -67,14 +99,28 @@ class Answers {
       // A pure operator uses only the heap.
       return force(heap, native.run({ heap } as NativeContext, ...args));
     };
-    this.#results[number] ??= new Map();
-    return this.#encode(native.arguments.includes("operator") ? run() : cached(this.#results[number], tuple, run));
+    return this.#encode(native.arguments.includes("operator") ? run() : cached(results, tuple, run));
+  }
+
+  #compile(name: string): (values: readonly Value[]) => Value {
+    const spec = this.specOf();
+    const hooks = { print: refuse, random: refuse, get: refuse, set: refuse };
+    this.#evaluator ??= new Evaluator(spec, this.heap, { hooks, onWarning: refuse });
+    const { body, parameters } = spec.names.get(name) as Definition;
+    const cells = parameters.map(() => new Cell());
+    const { scope } = this.#evaluator.term(body);
+    const inner = scope.with(parameters.map((each, at) => [each, { kind: "cell", cell: present(cells[at]) }]));
+    const code = value({ expr: body, scope: inner }, this.#evaluator.plainContext());
+    return (values) => {
+      for (const [at, cell] of cells.entries()) cell.value = present(values[at]);
+      return force(this.heap, code());
+    };
   }
 
   #operator(name: string): Operator {
     const compiled = this.instance.function(name);
     return (...values) => {
-      const word = compiled(...values.map((value) => this.#encode(force(this.heap, value))));
+      const word = compiled(...values.map((each) => this.#encode(force(this.heap, each))));
       if (word === 0) throw new Unsupported("an operator that fails", undefined);
       return this.#decode(word);
     };
@@ -85,13 +131,18 @@ class Answers {
     return decode(this.heap, this.#tokens, this.#nodes, word, new Map());
   }
 
-  #encode(value: Value): number {
+  #encode(given: Value): number {
     const [push, finish] = [this.instance.function("asking push"), this.instance.function("asking finish")];
     return encoder(this.heap, new Map(), (node) => {
       for (const word of node) push(word);
       return finish(node.length);
-    })(value);
+    })(given);
   }
+}
+
+/** Only the evaluator of the check reports a warning. */
+function refuse(): never {
+  throw new Unsupported("an effect or a warning", undefined);
 }
 
 /** Reads the nodes of compiled code. */

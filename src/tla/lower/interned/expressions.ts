@@ -26,7 +26,10 @@ export function computed(term: Term, frame: Frame): Word {
   const { expr, scope } = term;
   const of = (each: Expr): Word => frame.value(part(term, each));
   switch (expr.kind) {
-    case "call":
+    case "call": {
+      const compile = (): Word => ofName(term, frame);
+      return frame.unit.translation.asked?.call({ expr, scope }, frame, compile) ?? compile();
+    }
     case "let":
     case "instance":
       return ofName(term, frame);

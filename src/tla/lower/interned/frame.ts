@@ -18,6 +18,7 @@ import { OutOfCredit } from "../../values/heap.js";
 import { cardinality, force, isEnumerable, isExplicit, kindOf, type Value } from "../../values/index.js";
 import { FILTERED, TAG } from "../../values/nodes.js";
 import type { Keys } from "../expressions/keys.js";
+import type { AskedDefinitions } from "./asked-definitions.js";
 import { Constants } from "./constants.js";
 import { computed, logical } from "./expressions.js";
 import { type MemoryCell, Procedures } from "./procedures.js";
@@ -57,6 +58,7 @@ export interface Translation {
   readonly constants: Map<string, Value | undefined>;
   /** See `LoweringLimits`. */
   readonly isDrawn: boolean;
+  readonly asked?: AskedDefinitions | undefined;
   /** Receives each term whose results are kept. */
   onKept?(kept: KeptTerm): void;
   /** Throws to end the work. */

@@ -3,7 +3,8 @@ import { present } from "../../../base/present.js";
 import type { HostedCode } from "../../../engine/abi/hosted.js";
 import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
 import type { Callee, Local } from "../../../wasm/function-builder.js";
-import type { ExprNode } from "../../core.js";
+import type { ExprNode, Spec } from "../../core.js";
+import type { MachineOptions } from "../../engine/machine.js";
 import type { AskedOperators } from "./answers.js";
 import type { Operator } from "./library.js";
 import { remembered } from "./runtime/caches.js";
@@ -11,15 +12,18 @@ import { tupleOf } from "./runtime/functions.js";
 import { failed, finish, halt, push, top } from "./runtime/nodes.js";
 import { call, choice, declare, minus, named, type Word } from "./runtime/words.js";
 
-/* Asks the evaluator's library for the result of a pure operator without code. answers.ts is the other side. */
+/* Asks the evaluator for the result of a pure operator without code. answers.ts is the other side. */
 
 /** The binary logarithm of the answers that the code keeps for an operator. */
 const KEPT_BITS = 14;
+
+type Asked = AskedOperators["operators"][number] & Pick<ExprNode<"native">, "args">;
 
 export class Questions {
   readonly #asked: AskedOperators["operators"][number][] = [];
   /** The functions that ask for the operators on values. */
   readonly #callees = new Map<string, Callee>();
+  #source: AskedOperators["source"];
 
   /** @param order `Spec.order` */
   constructor(
@@ -28,14 +32,28 @@ export class Questions {
   ) {}
 
   get hosted(): HostedCode | undefined {
-    const data: AskedOperators = { operators: this.#asked, order: this.order };
+    const data: AskedOperators = { operators: this.#asked, order: this.order, source: this.#source };
     return this.#asked.length === 0 ? undefined : { language: "tla", data, isAsking: true };
   }
 
   /** An operator among the arguments can read the state, so no answer with one is kept. */
   ask(native: ExprNode<"native">, operators: readonly Operator[], values: readonly Local[]): Word {
     if (operators.length > 0) return this.#question(native, operators, values);
-    const callee = cached(this.#callees, `${native.module}!${native.name}`, () => {
+    return this.#keptQuestion(native, values);
+  }
+
+  /** Asks for an operator of `Spec.names`. */
+  askDefinition(
+    name: string,
+    { spec, options }: { spec: Spec; options: MachineOptions },
+    values: readonly Local[],
+  ): Word {
+    this.#source = { input: spec.input, options };
+    return this.#keptQuestion({ module: undefined, name, args: [] }, values);
+  }
+
+  #keptQuestion(native: Asked, values: readonly Local[]): Word {
+    const callee = cached(this.#callees, `${native.module ?? ""}!${native.name}`, () => {
       const { defined, define } = declare(this.context, values.length, 1);
       define((...given) => remembered(given, KEPT_BITS, this.#question(native, [], given)));
       return defined;
@@ -43,11 +61,7 @@ export class Questions {
     return call(callee, ...values);
   }
 
-  #question(
-    { module, name, args }: ExprNode<"native">,
-    operators: readonly Operator[],
-    values: readonly Local[],
-  ): Word {
+  #question({ module, name, args }: Asked, operators: readonly Operator[], values: readonly Local[]): Word {
     if (this.#asked.length === 0) {
       this.#export("push", 1, 0, push);
       this.#export("finish", 1, 1, (length) => finish(minus(top.value, length)));
