@@ -27,6 +27,10 @@ test("it fails if two of many elements cannot be compared", async () => {
 
 test.each([
   ["unites many sets", String.raw`\A S \in {{{x + i} : i \in 1..60000}} : UNION S = (x + 1)..(x + 60000)`],
+  [
+    "unites more elements than one batch has",
+    String.raw`\A S \in {{{2 * i, 2 * i + 1} : i \in x..40000}} : Cardinality(UNION S) = 80002 - 2 * x`,
+  ],
   ["unites many that overlap", String.raw`\A S \in {{i..(i + 300) : i \in x..1100}} : UNION S = x..1400`],
   [
     "finds each key of a large function, and no other",
@@ -51,6 +55,11 @@ test.each([
       IF i = 0 THEN x ELSE IF W(i) > w THEN best[i - 1, w] ELSE (best[i - 1, w] + best[i - 1, w - W(i)] + i) % 1000`;
   const { status, engine } = await checkInvariant(`best[60, ${size}] < 1000`, best);
   expect([status, engine.isLowered]).toEqual(["holds", isLowered]);
+});
+
+test("it ends the fold of a bag at an error", async () => {
+  const fold = "Bags!FoldBag(LAMBDA a, e : Cardinality({a, <<1>>[e]}), 0, (x + 1) :> 2 + x * 1000000000)";
+  expect((await checkInvariant(`${fold} > 0`, "Bags == INSTANCE BagsExt")).status).toBe("fails");
 });
 
 test("a sample of states keeps the parts that their values share", async () => {
