@@ -5,10 +5,11 @@ import { unlessThrown } from "../../base/unless-thrown.js";
 import type { Expr } from "../core.js";
 import type { Heap, Value } from "../values/index.js";
 import { isClosed } from "./asymmetry.js";
-import type { Context } from "./context.js";
+import { childTermsOf, traverse } from "./children.js";
+import type { Context, Runtime } from "./context.js";
 import type { Term } from "./scope.js";
-import { Trait } from "./summary.js";
-import { resolve } from "./unfold.js";
+import { LOOPS, Trait } from "./summary.js";
+import { isRecursiveCall, resolve } from "./unfold.js";
 
 /* Gives a constant or an assumption to compiled code, once the evaluator has spent as much on it as compiling takes. */
 
@@ -26,7 +27,25 @@ export const costlyConstants: CostlyConstants = { units: 1 << 18, limit: Number.
 /** The results of compiled code. Each use of a constant has its own closure, and would compile it again. */
 const results = new WeakMap<Heap, Map<Expr, Value>>();
 
-/** Copying such a set from compiled code takes as long as building it. */
+/** True if a term has a loop or a recursion, outside the constants in it. */
+export function hasLoop(root: Term, run: Runtime): boolean {
+  let isFound = false;
+  traverse(root, run, (term, mayEnter) => {
+    if (isFound || (term.expr.kind !== "lambda" && run.analysis.isFixed(term))) return false;
+    const { kind } = term.expr;
+    isFound = !mayEnter || LOOPS.has(kind) || kind === "lambda" || isRecursiveCall(term, run);
+    return !isFound;
+  });
+  return isFound;
+}
+
+/** Copying such a value from compiled code takes as long as building it. */
+function isTable(term: Term, run: Runtime): boolean {
+  const { kind } = term.expr;
+  return (kind === "image" || kind === "function") && !childTermsOf(term).some((each) => hasLoop(each, run));
+}
+
+/** The same holds for such a set, which is mostly not built. */
 function isDescription({ expr }: Term): boolean {
   if (expr.kind === "unary" || expr.kind === "binary") return ["subsets", "functionSet"].includes(expr.operator);
   return expr.kind === "product" || expr.kind === "recordSet";
@@ -55,7 +74,8 @@ export function compiledIfCostly(term: Term, context: Context, evaluate: () => V
     return work();
   };
   // Files are read only by the evaluator.
-  const own = analysis.facts(term).traits & Trait.data ? Number.POSITIVE_INFINITY : units;
+  const staysHere = (analysis.facts(term).traits & Trait.data) !== 0 || isTable(meaning, context.run);
+  const own = staysHere ? Number.POSITIVE_INFINITY : units;
   try {
     return unlessThrown([OutOfWork], () => within(own, evaluate)) ?? within(Infinity, () => compiled() ?? evaluate());
   } finally {

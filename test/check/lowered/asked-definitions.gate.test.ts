@@ -54,6 +54,12 @@ test("each thread answers", async () => {
 });
 
 test.each([
+  [
+    "skips a costly argument",
+    String.raw`Pick(k, other) == IF k >= 0 THEN (k + 1100000000) % 97 ELSE other
+    Hash(k) == Pick(k, \E i, j \in 1..(60000 + y) : i + j = 1)`,
+    "holds",
+  ],
   ["reads the state", "Hash(k) == (k + x + 1100000000) % 97", "holds"],
   ["warns", "Hash(k) == (k + 1100000000 + [<<1>> EXCEPT ![IF k = 450 THEN 2 ELSE 1] = 0][1]) % 97", "holds"],
 ])("the evaluator searches if the operator %s", async (_, definition, expected) => {

@@ -272,7 +272,7 @@ describe("a costly assumption", () => {
   const SUMS = String.raw`Cardinality({a + b : a, b \in r}) >= Cardinality(r)`;
 
   /** Returns its errors, and for each attempt whether compiled code had the result. */
-  function decide(condition: string) {
+  function decide(condition: string, body = assuming(condition)) {
     const attempts: boolean[] = [];
     const noting: typeof compiledConstant = (...given) => {
       const value = compiledConstant(...given);
@@ -284,9 +284,18 @@ describe("a costly assumption", () => {
     onTestFinished(
       () => void Object.defineProperty(costlyConstants, "compile", { value: compiledConstant, writable: true }),
     );
-    const { diagnostics } = compiled(assuming(condition), OPEN);
+    const { diagnostics } = compiled(body, OPEN);
     return { errors: diagnostics.filter(isError).map(({ message }) => message), attempts };
   }
+
+  test("leaves a large table in it to the evaluator", () => {
+    const { errors, attempts } = decide(
+      "",
+      String.raw`ASSUME {<<i, i + 1>> : i \in 1..250000} # {}
+      VARIABLE x  Init == x = 0  Next == x' = x`,
+    );
+    expect([errors, attempts]).toEqual([[], []]);
+  });
 
   test("is decided by compiled code", () => {
     expect(decide(SUMS)).toEqual({ errors: [], attempts: [true] });

@@ -27,8 +27,8 @@ export interface AskedOperators {
   readonly order: readonly string[];
 }
 
-/** The values and answers so far are dropped once they take this many bytes. */
-const MAX_BYTES = 1 << 23;
+/** The values and answers so far are dropped once they take this many bytes, and this multiple of the largest. */
+const ROOM = { bytes: 1 << 23, factor: 4 };
 
 /** Returns `evaluate(operator, tuple)`: the word of the result for a tuple of arguments, or 0 after an error. */
 export function answer(
@@ -44,10 +44,12 @@ export function answer(
   };
   let known: Answers | undefined;
   let running = 0;
+  // An answer that builds a large constant would have to do so again after each drop.
+  let largest = 0;
   return (number, tuple) => {
-    if (known === undefined || (running === 0 && known.heap.bytes > MAX_BYTES))
+    if (known === undefined || (running === 0 && known.heap.bytes > ROOM.bytes + ROOM.factor * largest))
       known = new Answers(order, instance, specOf);
-    const answers = known;
+    const [answers, before] = [known, known.heap.bytes];
     running += 1;
     try {
       return (
@@ -57,6 +59,7 @@ export function answer(
       );
     } finally {
       running -= 1;
+      largest = Math.max(largest, answers.heap.bytes - before);
     }
   };
 }

@@ -2,7 +2,8 @@ import { TOO_LARGE, Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Definition } from "../../core.js";
 import type { MachineOptions } from "../../engine/machine.js";
 import { Cell } from "../../evaluate/context.js";
-import { Level, part, type TermOf } from "../../evaluate/index.js";
+import { hasLoop } from "../../evaluate/costly-constants.js";
+import { Level, part, type Term, type TermOf } from "../../evaluate/index.js";
 import { isLazy } from "../../evaluate/sets.js";
 import { definitionOf } from "../../evaluate/unfold.js";
 import type { Frame } from "./frame.js";
@@ -53,7 +54,10 @@ export class AskedDefinitions {
   }
 }
 
-/** Another thread finds the operator by its name. A described set would lose its form as an argument. */
+/**
+ * Another thread finds the operator by its name. A described set would lose its form as an argument. All arguments are
+ * evaluated, so none may have a loop that the operator might skip.
+ */
 function mayBeAsked(definition: Definition, term: TermOf<"call">, { context }: Frame): boolean {
   const { spec, watch, analysis } = context.run;
   const { name, parameters, body } = definition;
@@ -62,5 +66,6 @@ function mayBeAsked(definition: Definition, term: TermOf<"call">, { context }: F
   if (body.kind === "native" || parameters.length === 0 || parameters.some(({ arity }) => arity > 0)) return false;
   const scope = module.scope.with(parameters.map((each) => [each, { kind: "cell", cell: new Cell() }]));
   const { level, traits } = analysis.facts({ expr: body, scope });
-  return level === Level.constant && traits === 0 && !term.expr.args.some((each) => isLazy(part(term, each), context));
+  const isPlain = (argument: Term): boolean => !isLazy(argument, context) && !hasLoop(argument, context.run);
+  return level === Level.constant && traits === 0 && term.expr.args.every((each) => isPlain(part(term, each)));
 }

@@ -185,7 +185,9 @@ export function decode(
       textFrom(items.length, (at) => (items[at] ?? 0) >> 1),
     );
   const partOf = (item: number): Value => decode(heap, tokens, nodes, item, known);
-  const values = items.map((item) => (known === undefined ? partOf(item) : cached(known, item, () => partOf(item))));
+  const values = items.map((item) =>
+    known === undefined || item & 1 ? partOf(item) : cached(known, item, () => partOf(item)),
+  );
   if (mark === SET_MARK) return sortedSetOf(heap, values);
   return mark === TUPLE_MARK ? tupleOf(heap, values) : functionOf(heap, partOf(mark), values);
 }
