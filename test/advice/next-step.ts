@@ -1,6 +1,6 @@
 import type { InternalOptions } from "../../src/check/options.js";
 
-/** Interrupts a check in the first pause after so many states. */
+/** Interrupts a check in the first pause after a given number of states. */
 export function interruptAt(states: number): InternalOptions {
   const interrupt = new AbortController();
   return { signal: interrupt.signal, onPause: ({ counts }) => counts.states >= states && interrupt.abort() };

@@ -98,7 +98,7 @@ function refuseFalseClaims(machine: Machine, values: Int32Array, claims: readonl
   }
 }
 
-/** Solves `Init` again and again, from its first conjunct to its last, with a random value for each choice. */
+/** Solves `Init` many times, from its first conjunct to its last, with a random value for each choice. */
 function sampleOf({ evaluator, behaviour, heap, now }: Machine): readonly Value[] {
   const values: Value[] = [];
   let draws = 0;

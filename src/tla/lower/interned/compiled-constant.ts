@@ -28,7 +28,7 @@ import { choice, declare, inTurn, named } from "./runtime/words.js";
 
 /** The most work of the evaluator: for the cheap parts of the constant, and for one result that it tests. */
 const UNITS = { parts: 1 << 22, test: 1 << 14 };
-/** So many kept results of each part are tested. */
+/** The number of kept results that are tested for each part. */
 const TESTED = 3;
 /** The most bytes of the code's values, and their most share of the evaluator's room, which needs more for them. */
 const ROOM = { bytes: 1 << 27, share: 1 / 4 };
