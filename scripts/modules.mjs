@@ -27,7 +27,8 @@ export function compileModules(write) {
     const text = read(source);
     const ending = `// ${digestOf(compiler + text)}\n//# sourceMappingURL=${basename(module)}.map\n`;
     if (leftOver.delete(module) && read(module).endsWith(ending)) continue;
-    const { code, map, errors } = transformSync(source, text, OPTIONS);
+    const plain = source.endsWith(".ohm-bundle.js") ? plainGrammar(text) : text;
+    const { code, map, errors } = transformSync(source, plain, OPTIONS);
     for (const { message } of errors) console.error(message);
     if (errors.length > 0) process.exit(1);
     const toRoot = "../".repeat(module.split("/").length - 1);
@@ -39,4 +40,13 @@ export function compileModules(write) {
     write(path, text);
   }
   for (const path of leftOver) for (const each of [path, `${path}.map`]) rmSync(join(root, each), { force: true });
+}
+
+/** Leaves out the grammar's text and places, which only its own errors need. V8 reads JSON faster than code. */
+function plainGrammar(code) {
+  const [start, end] = [code.indexOf("makeRecipe(") + "makeRecipe(".length, code.lastIndexOf(")")];
+  const recipe = JSON.parse(code.slice(start, end).replaceAll('"\t"', '"\\t"'), (_, part) =>
+    part?.sourceInterval || part?.source ? null : part,
+  );
+  return `${code.slice(0, start)}JSON.parse(${JSON.stringify(JSON.stringify(recipe))})${code.slice(end)}`;
 }
