@@ -40,6 +40,12 @@ export interface Callee {
   readonly code?: Pick<Code, "calls">;
 }
 
+/** Tells the engine which way the `if` or `br_if` at an offset usually goes. */
+export interface BranchHint {
+  readonly offset: number;
+  readonly isLikely: boolean;
+}
+
 /** The type of the value that a block leaves on the stack. */
 export type BlockType = ValueType | "none";
 
@@ -56,6 +62,8 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
   #blocks = 0;
   /** The callee of each call that is written. */
   readonly calls: Callee[] = [];
+  /** See `hint`. An offset counts from the first instruction. */
+  readonly #hints: BranchHint[] = [];
   /** For each open block, outermost first: the keys marked directly in it, not in a block inside it. */
   readonly #marks: Set<unknown>[] = [new Set()];
 
@@ -260,6 +268,18 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
     return this.i32(size).op("i32.mul").push(array).op("i32.add");
   }
 
+  /** Says whether the condition of the `if` or `br_if` that follows is nearly always true, or nearly never. */
+  hint(isLikely: boolean): this {
+    this.#hints.push({ offset: this.size, isLikely });
+    return this;
+  }
+
+  /** Their offsets count from the start of `encode()`. */
+  get hints(): readonly BranchHint[] {
+    const start = this.#hints.length === 0 ? 0 : this.#declarations().length;
+    return this.#hints.map(({ offset, isLikely }) => ({ offset: start + offset, isLikely }));
+  }
+
   br(label: Label): this {
     return this.#writeIndexed(0x0c, this.#depth - label.depth);
   }
@@ -298,17 +318,22 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
 
   /** Returns the entry of the code section: local declarations, instructions, end. */
   encode(): Bytes {
-    const body = new Bytes();
-    body.unsigned(this.#locals.length);
-    for (const type of this.#locals) {
-      body.unsigned(1);
-      body.byte(valueTypes[type]);
-    }
+    const body = this.#declarations();
     body.all(this.#bytes.view());
     body.byte(END);
     requireSizes({ functionBytes: body.length, locals: this.localCount });
     requireAffordable(this.localCount, this.#blocks);
     return body;
+  }
+
+  #declarations(): Bytes {
+    const bytes = new Bytes();
+    bytes.unsigned(this.#locals.length);
+    for (const type of this.#locals) {
+      bytes.unsigned(1);
+      bytes.byte(valueTypes[type]);
+    }
+    return bytes;
   }
 
   #writeIndexed(opcode: number, index: number): this {

@@ -124,6 +124,7 @@ export class Module {
       out.byte(0x00);
       out.unsigned(callee.index);
     });
+    writeHints(module, this.#functions);
     writeSection(module, 10, this.#functions, (out, { code }) => out.sized(code.encode()));
     writeSection(module, 11, this.#data, (out, { address, bytes }) => {
       out.byte(0x00);
@@ -141,6 +142,26 @@ export class Module {
     const key = `${signature.parameters.join()}>${signature.results.join()}`;
     return cached(this.#types, key, () => this.#signatures.push(signature) - 1);
   }
+}
+
+/** Writes the custom section of the proposal "Branch Hinting". An engine may ignore it. */
+function writeHints(module: Bytes, functions: readonly FunctionEntry[]): void {
+  const hinted = functions.map(({ index, code }) => ({ index, hints: code.hints })).filter(({ hints }) => hints.length);
+  if (hinted.length === 0) return;
+  const contents = new Bytes();
+  contents.name("metadata.code.branch_hint");
+  contents.unsigned(hinted.length);
+  for (const { index, hints } of hinted) {
+    contents.unsigned(index);
+    contents.unsigned(hints.length);
+    for (const { offset, isLikely } of hints) {
+      contents.unsigned(offset);
+      contents.byte(1);
+      contents.byte(Number(isLikely));
+    }
+  }
+  module.byte(0);
+  module.sized(contents);
 }
 
 export function writeSignature(out: Bytes, { parameters, results }: Signature): void {

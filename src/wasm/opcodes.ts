@@ -59,6 +59,7 @@ export const plain = {
   "i64.shl": 0x86,
   "i64.shr_s": 0x87,
   "i64.shr_u": 0x88,
+  "i32.rotr": 0x78,
   "i64.rotl": 0x89,
   "f64.abs": 0x99,
   "f64.add": 0xa0,
