@@ -8,7 +8,7 @@ import { casesOf, type FormulaGroup, groupOf, operandsOf, sortConjuncts } from "
 import { FALSE, isPrefix, type Lasso, TRUE, truthsAlong } from "./lasso.js";
 import { isPersistent, predicateOf } from "./persistence.js";
 import type { PredicateTable } from "./product.js";
-import { refute } from "./refute.js";
+import { hasSelfLoop, refute } from "./refute.js";
 import type { Graph } from "./state-graph.js";
 
 /*
@@ -106,7 +106,7 @@ export class AssumedBehaviours {
   /** True if some behaviour satisfies the assumptions without an open state. */
   *exist(): TimeSliced<boolean> {
     const formulas = this.#formulas;
-    if (this.#others.length > 0 || this.#graph.hasLoops)
+    if (this.#others.length > 0 || (yield* hasSelfLoop(this.#graph)))
       return (yield* this.refute(formulas.false, false)) !== undefined;
     return yield* this.#hasLoop(formulas.true, [], this.#fair, "");
   }

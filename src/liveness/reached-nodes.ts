@@ -24,7 +24,11 @@ export interface RunConditions {
   readonly allowsPrefix: boolean;
 }
 
-/** Returns false only if the product has no counterexample and meets no error. `key`: see `refute`. */
+/**
+ * Returns false only if the product has no counterexample and meets no error. No step may lead to its own state.
+ *
+ * @param key see `refute`
+ */
 export function* mayAccept(
   automaton: Automaton,
   truths: PredicateTable,
@@ -32,7 +36,7 @@ export function* mayAccept(
   key: string,
 ): TimeSliced<boolean> {
   const { graph, bits, allowsPrefix } = conditions;
-  if (automaton.nodes.length > MAX_NODES || graph.hasLoops) return true;
+  if (automaton.nodes.length > MAX_NODES) return true;
   const growth = key === "" ? undefined : graph.growth;
   const ownKey = `nodes ${allowsPrefix} ${key}`;
   const kept = growth?.parts.get(ownKey);

@@ -1,6 +1,6 @@
 import { isSwitchedOff } from "../base/shortcuts.js";
 import type { Formula, Formulas } from "../engine/ltl.js";
-import type { TimeSliced } from "../engine/time-slices.js";
+import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
 import { Arena, Numbers, Slice } from "../search/storage/paged-list.js";
 import { automatonOf } from "./buchi.js";
 import { fairComponents, takenBy } from "./fair-cycles.js";
@@ -47,17 +47,15 @@ export function* refute(
   const bits = bitsOf(graph, fair);
   const persistence = persistenceOf(negation, formulas) ?? eventualPersistenceOf(negation, formulas, truths);
   const mayPretest = !isSwitchedOff("pretests");
+  const maySweep = mayPretest && !(yield* hasSelfLoop(graph));
   const isAboutLoops =
-    mayPretest &&
-    persistence !== undefined &&
-    !graph.hasLoops &&
-    persistence.within.length + persistence.often.length > 0;
+    maySweep && persistence !== undefined && persistence.within.length + persistence.often.length > 0;
   if (isAboutLoops && !(yield* isPersistent(persistence, formulas, graph, bits, truths, key))) return undefined;
   const stepPredicate = mayPretest ? singleStepPart(negation, formulas) : undefined;
   if (stepPredicate !== undefined && !(yield* mayViolate(stepPredicate, formulas, graph, bits, truths)))
     return undefined;
   const automaton = automatonOf(negation, formulas, maxEffort);
-  const isFirstTest = mayPretest && usesNodeSets && !isAboutLoops && stepPredicate === undefined;
+  const isFirstTest = maySweep && usesNodeSets && !isAboutLoops && stepPredicate === undefined;
   if (isFirstTest && !(yield* mayAccept(automaton, truths, { graph, bits, allowsPrefix }, key))) return undefined;
   const withStutterValue = formulas.withStutterValue(formula, true);
   const isCounterexample = (each: Lasso): boolean => truthsAlong(each, withStutterValue, formulas, truths)[0] === FALSE;
@@ -76,6 +74,16 @@ export function* refute(
   if (!isCounterexample(lasso) || !(isPrefix(lasso) || isFair(lasso, graph, fair)))
     throw new Error("internal error: a lasso that refutes nothing");
   return lasso;
+}
+
+/** The sweeps assume that each step leads to another state. Most graphs that may have other steps have none. */
+export function* hasSelfLoop({ hasLoops, states, offsets, targets }: Graph): TimeSliced<boolean> {
+  for (let state = 0; hasLoops && state < states; state++) {
+    const end = offsets.at(state + 1);
+    for (let step = offsets.at(state); step < end; step++) if (targets.at(step) === state) return true;
+    if (state % NODES_PER_SLICE === 0) yield;
+  }
+  return false;
 }
 
 /** True if every behaviour of any graph satisfies the formula, whatever the values of its predicates. */
