@@ -27,7 +27,7 @@ const MAX_ORDER_WORDS = 1 << 18;
 
 const known = new WeakMap<Heap, Orbits>();
 
-/** A search of these has met an event (evaluate/asymmetry.ts), at which lowered code would fail. */
+/** A search of these has met an event (evaluate/asymmetry.ts), at which unrolled code would fail. */
 export const specsWithEvents = new WeakSet<Spec>();
 
 function refuseEffect(): never {

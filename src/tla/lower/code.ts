@@ -20,6 +20,7 @@ import { blockOf } from "./actions/statements.js";
 import type { UnrolledSpec } from "./actions/unrolled.js";
 import { contextOf } from "./expand.js";
 import { encodeStates, storageOfValues, writeInitial } from "./initial.js";
+import type { Word } from "./interned/runtime/words.js";
 import type { LoweredProbe } from "./probes.js";
 import type { Cell, Place } from "./shapes/places.js";
 import { ALWAYS, ifElse, literal, NEVER, type Node, typeOf, Writer } from "./terms/index.js";
@@ -58,6 +59,9 @@ export interface LoweredCode extends TypedSpec {
   hostedOf?(context: ModuleContext): HostedCode | undefined;
   /** Writes the branches of one of `Machine.instances`. The expanded state is in the first frame. */
   writeInstance(instance: number, f: FunctionContext, branch: Branch): void;
+  /** Statements for the start and the end of an expansion. The second is asked for after all instances are written. */
+  beforeInstances?(context: ModuleContext): Word;
+  afterInstances?(context: ModuleContext): Word;
   /** `initial()` emits the initial states. */
   writeInitial(context: ModuleContext, representative: Callee | undefined): Callee;
   storage(): StateStorage;

@@ -8,6 +8,7 @@ import { evaluateEnabled } from "../../typed/compiler/steps/enabled.js";
 import { unpackSource } from "../../typed/compiler/steps/pack-states.js";
 import type { Callee } from "../../wasm/function-builder.js";
 import type { LoweredCode, TypedSpec } from "./code.js";
+import { SKIP, write } from "./interned/runtime/words.js";
 
 export interface ExpandHooks {
   /** See `Branch.arms`. */
@@ -35,6 +36,7 @@ export function writeExpand(lowered: LoweredCode, context: ModuleContext, hooks:
   const { code } = defined;
   unpackSource(code.parameters[0], new FunctionContext(context, code, undefined));
   profiling?.beginState(code);
+  write({ code, context }, lowered.beforeInstances?.(context) ?? SKIP);
   for (const group of groupsOf(lowered.sizes, profiling ? 0 : NODES_PER_FUNCTION)) {
     const callee = writeInstances(group, lowered, context, hooks);
     const { transition } = present(lowered.machine.instances[present(group[0])]);
@@ -42,6 +44,7 @@ export function writeExpand(lowered: LoweredCode, context: ModuleContext, hooks:
     else profiling.measure(code, transition, () => code.call(callee));
     code.if("none", () => code.op("return"));
   }
+  write({ code, context }, lowered.afterInstances?.(context) ?? SKIP);
   return defined;
 }
 

@@ -116,7 +116,7 @@ describe("a search that is not unrolled", () => {
     expect((await move(letters(RECURSIVE_ACTION))).engine).toContain("does not support a recursive action (M.tla:6)");
   });
 
-  test("makes no attempt once the evaluator has told symmetric values apart", async () => {
+  test("makes no attempt to unroll once the evaluator has told symmetric values apart", async () => {
     const body = String.raw`CONSTANT P VARIABLES n, last
       Perms == Permutations(P)
       Init == n \in [P -> {0}] /\ last = 0
@@ -124,8 +124,8 @@ describe("a search that is not unrolled", () => {
     vi.stubEnv("EVERYSTEP_OFF", "interned-start");
     onAttempt = vi.fn();
     const { engine } = await move(body, `${OPEN} CONSTANT P = {a, b, c} SYMMETRY Perms`);
-    expect(engine).toContain("names or orders the values");
-    expect(onAttempt).not.toHaveBeenCalled();
+    expect(engine).toBe("interned");
+    expect(onAttempt).not.toHaveBeenCalledWith(false);
   });
 });
 

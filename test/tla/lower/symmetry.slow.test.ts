@@ -53,17 +53,17 @@ describe.each(CODES)("the verification of SYMMETRY with %s", (code) => {
 
   // These keep the symmetry, but only a comparison with the images of each state shows that.
   test.each([
-    ["all names", "Inv == n[a] + n[b] + n[c] < 10"],
+    ["all names", "Inv == n[a] + n[b] + n[c] < 10", true],
     ["names in the set of an action", "Next == (\\E p \\in {a} : Inc(p)) \\/ \\E p \\in {b, c} : Inc(p)"],
-    ["a name in an infinite set", "Inv == n \\in [P -> {k \\in Nat : k # a}]"],
-    ["a CHOOSE among several", "Inv == n[CHOOSE p \\in P : n[p] >= 0] < 4"],
-    ["a field that differs", "Inv == (CHOOSE r \\in Pairs : TRUE).n < 4"],
+    ["a name in an infinite set", "Inv == n \\in [P -> {k \\in Nat : k # a}]", true],
+    ["a CHOOSE among several", "Inv == n[CHOOSE p \\in P : n[p] >= 0] < 4", true],
+    ["a field that differs", "Inv == (CHOOSE r \\in Pairs : TRUE).n < 4", true],
     ["an error after the first candidate", "Inv == (CHOOSE r \\in Pairs \\cup {none} : r = none \\/ r.other) = none"],
-    ["the text of a value", 'Inv == ToString(n) # ""'],
-  ])("leaves %s to the evaluator", async (_, definitions) => {
+    ["the text of a value", 'Inv == ToString(n) # ""', true],
+  ])("verifies %s, or leaves that to the evaluator", async (_, definitions, isInterned = false) => {
     const { notLowered, counts } = await checkLowered(code, counters(definitions));
-    const reason = code === "lowering" ? "`SYMMETRY`" : "does not support";
-    expect([notLowered, counts.states]).toEqual([expect.stringContaining(reason), 20]);
+    const reason = expect.stringContaining(code === "lowering" ? "`SYMMETRY`" : "does not support");
+    expect([notLowered, counts.states]).toEqual([code === "interning" && isInterned ? undefined : reason, 20]);
   });
 
   // `Alone(p)` is false of all representatives for two of the three members.

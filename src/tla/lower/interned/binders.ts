@@ -3,7 +3,7 @@ import type { Local } from "../../../wasm/function-builder.js";
 import type { Binder } from "../../core.js";
 import { part, type Scope, type Term, type TermOf } from "../../evaluate/index.js";
 import type { Frame } from "./frame.js";
-import { asTuple, fail, failed, halt, itemOf, sizeOf, someItem } from "./runtime/nodes.js";
+import { asTuple, failed, halt, itemOf, sizeOf, someItem } from "./runtime/nodes.js";
 import {
   all,
   allNamed,
@@ -91,7 +91,7 @@ export function eachCase(binders: readonly Binder[], term: Term, frame: Frame, b
 }
 
 /**
- * Under `SYMMETRY`, it fails if there are several candidates, and a permutation changes one of them.
+ * Under `SYMMETRY`, it has an event if there are several candidates, and a permutation changes one of them.
  *
  * @param partOf returns all that is used of a candidate. Candidates with the same part count as one.
  */
@@ -105,7 +105,7 @@ export function choose(term: TermOf<"choose">, frame: Frame, partOf = (found: Lo
       const compare = inTurn(
         assign(areMany, any([areMany, differs(partOf(item), partOf(found))])),
         assign(isAnyMoved, any([isAnyMoved, isMoved(found), isMoved(item)])),
-        when(all([areMany, isAnyMoved]), fail),
+        when(all([areMany, isAnyMoved]), frame.unit.event),
       );
       return inTurn(either(found, compare, assign(found, item)), 0);
     };

@@ -51,6 +51,7 @@ import {
   named,
   not,
   plus,
+  rare,
   register,
   repeatWhile,
   routine,
@@ -96,7 +97,7 @@ export class Constants {
 
   /** Interns the constants, at the first call. Until then, a checkpoint may replace the heap. */
   get loading(): Word {
-    return when(not(isLoaded.value), call(this.#loader.defined), isLoaded.set(1));
+    return when(not(isLoaded.value), rare(call(this.#loader.defined), isLoaded.set(1)));
   }
 
   of(value: Value): Word {
@@ -134,16 +135,23 @@ export function encoder(heap: Heap, known: Map<Value, number>, wordOfNode: (node
   const wordOf = (value: Value): number => {
     if (!isStorable(heap, value)) throw new Unsupported("an infinite set or function as a value", undefined);
     const tag = heap.header(value) & Tag.TAG;
-    const isComputed = tag === Tag.STRING && rankOf(heap, value) === Tag.UNRANKED;
-    if (tag < Tag.FUNCTION && !isComputed) return scalarOf(heap, value);
+    const scalar = scalarIfAny(heap, value);
+    if (scalar !== undefined) return scalar;
     return cached(known, value, () => {
-      if (isComputed) return wordOfNode([STRING_MARK, ...unitsOf(textOf(heap, value))]);
+      if (tag === Tag.STRING) return wordOfNode([STRING_MARK, ...unitsOf(textOf(heap, value))]);
       const isTuple = tupleLength(heap, value) >= 0;
       const mark = tag === Tag.SET ? SET_MARK : isTuple ? TUPLE_MARK : wordOf(domainOf(heap, value));
       return wordOfNode([mark, ...(tag === Tag.SET ? elementsOf(heap, value) : valuesOf(heap, value)).map(wordOf)]);
     });
   };
   return wordOf;
+}
+
+/** Returns the word of a value, unless that is a node. */
+export function scalarIfAny(heap: Heap, value: Value): number | undefined {
+  const tag = heap.header(value) & Tag.TAG;
+  const isComputed = tag === Tag.STRING && rankOf(heap, value) === Tag.UNRANKED;
+  return tag < Tag.FUNCTION && !isComputed ? scalarOf(heap, value) : undefined;
 }
 
 export function scalarOf(heap: Heap, value: Value): number {

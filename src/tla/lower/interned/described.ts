@@ -1,9 +1,10 @@
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Local } from "../../../wasm/function-builder.js";
-import { type Heap, sizeOf as sizeOfConstant, type Value } from "../../values/index.js";
+import { elementsOf, type Heap, sizeOf as sizeOfConstant, type Value } from "../../values/index.js";
 import { operand } from "../../values/lazy-sets.js";
 import * as Tag from "../../values/nodes.js";
 import { MAX_EAGER_INTERVAL } from "../../values/set-operations.js";
+import { scalarIfAny } from "./constants.js";
 import type { Frame } from "./frame.js";
 import { functionsOf, tupleOf } from "./runtime/functions.js";
 import {
@@ -23,7 +24,7 @@ import {
   TUPLE_MARK,
   tagOf,
 } from "./runtime/nodes.js";
-import { domainOf, equal, has, interval, subsets } from "./runtime/sets.js";
+import { domainOf, equal, has, interval, isAmong, subsets } from "./runtime/sets.js";
 import {
   all,
   any,
@@ -103,13 +104,25 @@ export function product(keys: Word, sets: readonly Described[]): Described {
 /** The binary logarithm of the kept results of a constant set. The parts of a new value are mostly old. */
 const MEMBER_BITS = 10;
 
+/** A test for up to this many constants is written in place. */
+const MAX_COMPARED = 4;
+
+function fewScalarsOf(heap: Heap, set: Value): readonly number[] | undefined {
+  if (sizeOfConstant(heap, set) > MAX_COMPARED) return undefined;
+  const scalars = elementsOf(heap, set).map((element) => scalarIfAny(heap, element));
+  return scalars.every((each) => each !== undefined) ? scalars : undefined;
+}
+
 /** @param set undefined after an error */
 export function constantSet(set: Value | undefined, frame: Frame): Described {
   if (set === undefined) return explicit(failed);
   const { heap } = frame.context.run;
   const tag = heap.header(set) & Tag.TAG;
   const build = (): Word => later(() => frame.constant(set));
-  if (tag === Tag.SET) return explicit(build());
+  if (tag === Tag.SET) {
+    const scalars = fewScalarsOf(heap, set);
+    return { ...explicit(build()), ...(scalars && { has: (item: Local) => isAmong(item, scalars) }) };
+  }
   if (tag === Tag.INTERVAL) {
     const [low, high] = [operand(heap, set, 0), operand(heap, set, 1)];
     return { ...range(low, high), build, isLazy: high - low >= MAX_EAGER_INTERVAL };

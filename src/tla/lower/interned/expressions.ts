@@ -15,9 +15,10 @@ import { UNSET } from "../../values/index.js";
 import { bindKey, choose, someCase, withValues } from "./binders.js";
 import type { Frame } from "./frame.js";
 import { comparison, native } from "./natives.js";
-import { apply, fieldOf, indexOfKey, markFor, replaceAt, tupleOf } from "./runtime/functions.js";
-import { asFunction, built, eachItem, fail, failed, itemOf, push, truthOf } from "./runtime/nodes.js";
-import { equal } from "./runtime/sets.js";
+import { apply, fieldOf, placeOfKey } from "./runtime/access.js";
+import { markFor, replaceAt, tupleOf } from "./runtime/functions.js";
+import { built, eachItem, fail, failed, itemOf, push, truthOf } from "./runtime/nodes.js";
+import { equal, equalsScalar } from "./runtime/sets.js";
 import { all, allNamed, any, choice, inTurn, less, load, named, not, same, type Word, when } from "./runtime/words.js";
 import { inclusion, membership, setValue, withKeys } from "./sets.js";
 
@@ -105,9 +106,9 @@ function binary(term: TermOf<"binary">, frame: Frame): Word {
     case "equivalent":
       return same(not(frame.truth(left)), not(frame.truth(right)));
     case "equal":
-      return equal(frame.value(left), frame.value(right));
+      return equation(left, right, frame);
     case "unequal":
-      return not(equal(frame.value(left), frame.value(right)));
+      return not(equation(left, right, frame));
     case "in":
       return membership(left, right, frame);
     case "notIn":
@@ -119,6 +120,11 @@ function binary(term: TermOf<"binary">, frame: Frame): Word {
     default:
       return truthOf(failed);
   }
+}
+
+function equation(left: Term, right: Term, frame: Frame): Word {
+  const scalar = frame.scalar(right);
+  return scalar === undefined ? equal(frame.value(left), frame.value(right)) : equalsScalar(frame.value(left), scalar);
 }
 
 export function unchanged(term: Term, frame: Frame): Word {
@@ -162,18 +168,12 @@ function functionValue(term: TermOf<"function">, frame: Frame): Word {
 /** A formula is evaluated for its key alone. */
 function application(term: TermOf<"apply">, frame: Frame): Word {
   const [f, key] = [part(term, term.expr.function), frame.value(part(term, term.expr.key))];
-  if (
-    frame.context.run.watch?.comparesFields &&
-    is(f, "choose") &&
-    term.expr.key.kind === "string" &&
-    !frame.isFixed(f)
-  )
-    return fieldOf(
-      choose(f, frame, (found) => apply(found, key)),
-      key,
-    );
+  const field = term.expr.key.kind === "string" ? term.expr.key.value : undefined;
+  const select = (whole: Word): Word => (field === undefined ? apply(whole, key) : fieldOf(whole, field, key));
+  if (frame.context.run.watch?.comparesFields && is(f, "choose") && field !== undefined && !frame.isFixed(f))
+    return select(choose(f, frame, select));
   const formula = formulaOf(f, frame.context);
-  if (formula === undefined) return (term.expr.key.kind === "string" ? fieldOf : apply)(frame.value(f), key);
+  if (formula === undefined) return select(frame.value(f));
   const table = symmetricTable(formula, frame.context);
   if (table !== UNSET) return apply(frame.constant(table), key);
   return frame.procedure(
@@ -194,8 +194,8 @@ function updated(old: Word, update: Update, path: readonly Expr[], term: Term, f
   const [key, ...rest] = path;
   if (key === undefined)
     return withValues(term.scope, [update.old], [old], frame, (scope) => frame.value({ expr: update.value, scope }));
-  return allNamed([asFunction(old), frame.value(part(term, key))], (f, given) =>
-    named(indexOfKey(f, given), (at) =>
+  return allNamed([old, frame.value(part(term, key))], (f, given) =>
+    named(placeOfKey(f, given), (at) =>
       choice(less(at, 0), failed, replaceAt(f, at, updated(itemOf(f, at), update, rest, term, frame))),
     ),
   );

@@ -5,6 +5,7 @@ import { unlessThrown } from "../../../base/unless-thrown.js";
 import { TOO_LARGE, Unsupported, withSpan } from "../../../engine/abi/unsupported.js";
 import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
 import type { Declaration, Expr } from "../../core.js";
+import { mayHaveModelValues } from "../../evaluate/asymmetry.js";
 import { UNASKED_WARNING } from "../../evaluate/calls/arguments.js";
 import { lazy } from "../../evaluate/compile.js";
 import { type Cell, type Context, withoutError } from "../../evaluate/context.js";
@@ -19,7 +20,9 @@ import { cardinality, force, isEnumerable, isExplicit, kindOf, type Value } from
 import { FILTERED, TAG } from "../../values/nodes.js";
 import type { Keys } from "../expressions/keys.js";
 import type { AskedDefinitions } from "./asked-definitions.js";
-import { Constants } from "./constants.js";
+import { hasBoundValue } from "./conjuncts.js";
+import { Constants, scalarIfAny } from "./constants.js";
+import { countEvent } from "./events.js";
 import { computed, logical } from "./expressions.js";
 import { type MemoryCell, Procedures } from "./procedures.js";
 import { Questions } from "./questions.js";
@@ -54,8 +57,8 @@ const KEPT = { bits: 9, inputs: 6 };
 export interface Translation {
   readonly context: Context;
   readonly keys: Keys;
-  /** The values of constant terms, by their keys. Undefined after an error. */
-  readonly constants: Map<string, Value | undefined>;
+  /** The values of constant terms, by their keys. One is undefined after an error. */
+  readonly constants: Map<string, { readonly value: Value | undefined; readonly hasEvent: boolean }>;
   /** See `LoweringLimits`. */
   readonly isDrawn: boolean;
   readonly asked?: AskedDefinitions | undefined;
@@ -85,13 +88,15 @@ export class Unit {
   /** By the key of a constant term: see `Frame.isFixed`. */
   readonly cheap = new Map<string, boolean>();
   #terms = 0;
+  /** Whether the innermost work of `withEvents` has used a constant with an event. Undefined outside all. */
+  #hasEvent: boolean | undefined;
 
   constructor(
     readonly translation: Translation,
     readonly module: ModuleContext,
   ) {
     this.constants = new Constants(translation.context.run.heap, module);
-    this.procedures = new Procedures(module);
+    this.procedures = new Procedures(module, translation.context.run.watch !== undefined);
     this.questions = new Questions(module, translation.context.run.spec.order);
     provideTokens(module, translation.context.run.heap.ranks);
   }
@@ -101,8 +106,38 @@ export class Unit {
     return (output) => {
       if (++this.#terms > MAX_TERMS) throw new Unsupported(TOO_LARGE, undefined);
       if (this.#terms % POLL_INTERVAL === 0) this.translation.poll();
-      withSpan(expr.span, () => write(output, build()));
+      withSpan(expr.span, () => write(output, this.countingEvents(build)));
     };
+  }
+
+  /** Counts an event of `SYMMETRY`: see events.ts. */
+  get event(): Word {
+    this.procedures.eventSites += 1;
+    return countEvent;
+  }
+
+  /** Builds code when it is written. If that takes a constant with an event, the code counts one. */
+  countingEvents(build: () => Word): Word {
+    if (this.translation.context.run.watch === undefined) return later(build);
+    return (output) => {
+      if (this.withEvents(() => write(output, build())).hasEvent) write(output, this.event);
+    };
+  }
+
+  withEvents<T>(work: () => T): { readonly result: T; readonly hasEvent: boolean } {
+    const outer = this.#hasEvent;
+    this.#hasEvent = false;
+    try {
+      return { result: work(), hasEvent: this.#hasEvent };
+    } finally {
+      this.#hasEvent = outer;
+    }
+  }
+
+  /** Notes the use of a constant with an event. */
+  noteEvent(): void {
+    if (this.#hasEvent === undefined) throw new Unsupported("a constant that tells symmetric values apart", undefined);
+    this.#hasEvent = true;
   }
 }
 
@@ -137,18 +172,18 @@ export class Frame {
         return isLogical(term) ? boolean(logical(term, this)) : computed(term, this);
       });
       // A set that is only counted is a temporary value of the count.
-      return LOOPS.has(expr.kind) || (isCount(expr) && !this.#isSmall(term)) ? this.#kept(term, code) : code;
+      return isLoop(expr) || (isCount(expr) && !this.#isSmall(term)) ? this.#kept(term, code) : code;
     });
   }
 
   truth(term: Term): Word {
-    const isDirect = isLogical(term) && !LOOPS.has(term.expr.kind) && !this.isFixed(term);
+    const isDirect = isLogical(term) && !isLoop(term.expr) && !this.isFixed(term);
     return isDirect ? this.unit.compile(term, () => logical(term, this)) : truthOf(this.value(term));
   }
 
   /** The value of what a name stands for. All uses share its code and its results. */
   meaning(term: Term): Word {
-    const isDirect = LOOPS.has(term.expr.kind) || isCount(term.expr) || this.isFixed(term) || this.#isSmall(term);
+    const isDirect = isLoop(term.expr) || isCount(term.expr) || this.isFixed(term) || this.#isSmall(term);
     return isDirect ? this.value(term) : this.#kept(term, this.value(term));
   }
 
@@ -157,27 +192,32 @@ export class Frame {
    *
    * @param termWith returns it with the parameters in these cells
    * @param compile by default, for its value
+   * @param result what `compile` returns of the term
    */
   procedure(
     termWith: (cells: readonly Cell[]) => Term,
     operands: readonly Word[],
     compile?: (cells: readonly MemoryCell[]) => Word,
+    result: "value" | "witnesses" | "selection" = "value",
   ): Word {
     const { translation, procedures } = this.unit;
     return later(() => {
       const general = termWith(operands.map(() => ANY_CELL));
       const { level } = this.context.run.analysis.facts(general);
       const frames = [this.now, this.next].slice(0, level === Level.constant ? 0 : level === Level.state ? 1 : 2);
-      const key = `${translation.keys.of(general)} ${operands.length} ${frames} ${compile === undefined}`;
+      const key = `${translation.keys.of(general)} ${operands.length} ${frames} ${compile && result}`;
       return procedures.call(key, operands, (cells) => {
         const { inputs, free } = this.#inputsOf(general, frames);
         const bits = inputs.length + operands.length > KEPT.inputs ? 0 : KEPT.bits;
         const onTable = (address: number): void => {
-          if (compile !== undefined && operands.length > 0) return;
+          if (result !== "value" || (compile !== undefined && operands.length > 0)) return;
           translation.onKept?.({ term: termWith(cells), cells: [...cells, ...free], address, entries: 1 << bits });
         };
         const isFunction = general.expr.kind === "function" && compile !== undefined && operands.length > 0;
-        return { body: compile?.(cells) ?? this.value(termWith(cells)), inputs, bits, onTable, isFunction };
+        const body = this.unit.countingEvents(() => compile?.(cells) ?? this.value(termWith(cells)));
+        // A selection depends on the order of the elements.
+        const isVerifiable = () => result !== "selection" && !this.#hasBoundModelValue(general);
+        return { body, inputs, bits, onTable, isFunction, isVerifiable };
       });
     });
   }
@@ -203,7 +243,23 @@ export class Frame {
     const { constants, keys, context } = this.unit.translation;
     // A value that `Init` has computed has not counted its events.
     const key = `${keys.of(term)} ${this.context.run === context.run}`;
-    return cached(constants, key, () => withinEffort(this.context, lazy(term, this.context)));
+    const { value, hasEvent } = cached(constants, key, () => {
+      const { watch } = this.context.run;
+      const before = watch?.events;
+      try {
+        return { value: withinEffort(this.context, lazy(term, this.context)), hasEvent: watch?.events !== before };
+      } finally {
+        if (watch !== undefined) watch.events = before ?? 0;
+      }
+    });
+    if (hasEvent) this.unit.noteEvent();
+    return value;
+  }
+
+  /** Returns the word of a constant that is no node. */
+  scalar(term: Term): number | undefined {
+    const value = this.isFixed(term) ? this.fixed(term) : undefined;
+    return value && scalarIfAny(this.context.run.heap, value);
   }
 
   /** Like `fixed`. A filter is built. */
@@ -226,6 +282,12 @@ export class Frame {
     const { heap } = this.context.run;
     if (isExplicit(heap, value) || kindOf(heap, value) !== "set") return false;
     return !isEnumerable(heap, value) || (withoutError(() => cardinality(heap, value)) ?? 0) > MAX_CONSTANT;
+  }
+
+  /** A permutation maps such a term to that of another instance, so its own results on images show nothing. */
+  #hasBoundModelValue(term: Term): boolean {
+    const { run } = this.context;
+    return hasBoundValue(term, run, (value) => mayHaveModelValues(run.heap, value));
   }
 
   #isSmall(term: Term): boolean {
@@ -255,13 +317,16 @@ export class Frame {
       const ofInstance = (at === 0 ? this.context.now : this.context.next)?.solved?.indices.values() ?? [];
       return frame === undefined ? [] : [...used, ...ofInstance].map((index) => frame + 4 * index);
     });
-    const addresses = [...Array.from(cells, (cell) => this.unit.procedures.addressOf(cell)), ...ofStates];
-    return { inputs: addresses.map((address) => load(address)), free: cells };
+    return { inputs: [...Array.from(cells, (cell) => this.unit.procedures.addressOf(cell)), ...ofStates], free: cells };
   }
 }
 
 /** The nodes that at most select a value, or compute a number. */
 const QUICK: ReadonlySet<string> = new Set(["call", "let", "instance", "if", "case", "apply", "and", "or"]);
+
+function isLoop(expr: Expr): boolean {
+  return LOOPS.has(expr.kind) || (expr.kind === "binary" && expr.operator === "subsetEq");
+}
 
 function isCount(expr: Expr): boolean {
   return expr.kind === "native" && expr.name === "Cardinality";

@@ -7,8 +7,7 @@ import { type Leaf, leavesOf, mayListViews } from "../../engine/view.js";
 import { sortedSetOf, tupleOf, type Value } from "../../values/index.js";
 import { decode } from "./constants.js";
 import { Frame, type Unit } from "./frame.js";
-import { tupleOf as tupleOfWords } from "./runtime/functions.js";
-import { halt } from "./runtime/nodes.js";
+import { halt, nodeAt, TUPLE_MARK } from "./runtime/nodes.js";
 import { all, either, inTurn, load, not, SKIP, same, store, type Word, when } from "./runtime/words.js";
 import { toLeastImage } from "./symmetry.js";
 
@@ -29,7 +28,7 @@ export const KEY_WORDS = 2;
 const INSIDE = -1;
 const ZERO = 1;
 
-/** The leaves of a key. Those from `cut` on are in its second word. */
+/** The leaves of a key. Those from `cut` on are in its second word. A single value needs no node. */
 interface Form {
   readonly leaves: readonly Leaf[];
   readonly cut: number;
@@ -71,11 +70,15 @@ export class StateKeys {
     const frame = new Frame(unit, address, undefined);
     const state = address - 4 * KEY_WORDS;
     const storeKey = (mark: Word, { leaves, cut }: Form): Word => {
-      const copy = unit.procedures.cell(leaves.length).address;
       const values = leaves.map((leaf) => (typeof leaf === "number" ? load(address + 4 * leaf) : frame.value(leaf)));
-      const reduce = this.#orbits ? when(not(halt.value), toLeastImage(copy, leaves.length)) : SKIP;
-      const images = leaves.map((_, at) => load(copy + 4 * at));
-      return inTurn(storeAll(copy, values), reduce, storeAll(state, keyOf<Word>(mark, images, cut, tupleOfWords)));
+      // The words of both nodes lie in a row. Their marks are integers, which no permutation changes.
+      const words = [TUPLE_MARK, mark, ...values.slice(0, cut), TUPLE_MARK, ...values.slice(cut)];
+      const copy = unit.procedures.cell(words.length).address;
+      const reduce = this.#orbits ? when(not(halt.value), toLeastImage(copy, words.length)) : SKIP;
+      const partAt = (at: number, items: number): Word =>
+        items === 1 ? load(copy + 4 * (at + 1)) : nodeAt(copy + 4 * at, items + 1);
+      const key = [partAt(0, cut + 1), partAt(cut + 2, leaves.length - cut)];
+      return inTurn(storeAll(copy, words), reduce, storeAll(state, key));
     };
 
     const hasDropped = spec.actionConstraints.length > 0;
@@ -89,6 +92,16 @@ export class StateKeys {
     return inTurn(padding, either(isInside, ofInside, storeKey(dropped, this.#outside)));
   }
 
+  /** Like `write`, for a successor of the state whose variables are at `source`. Many steps change nothing. */
+  writeAfter(source: number, unit: Unit, address: number): Word {
+    const { variables, actionConstraints } = this.#machine.spec;
+    const offsets = Array.from({ length: this.words }, (_, at) => 4 * (at - KEY_WORDS));
+    const own = offsets.slice(KEY_WORDS, KEY_WORDS + variables.length + Math.min(1, actionConstraints.length));
+    const isSame = all(own.map((at) => same(load(address + at), load(source + at))));
+    const copy = offsets.filter((at) => !own.includes(at)).map((at) => store(address + at, load(source + at)));
+    return either(isSame, inTurn(...copy), this.write(unit, address));
+  }
+
   /** Returns `StateStorage.hasRightKey`. The evaluator computes the key from the rest of the state. */
   compileTest(): (state: Uint32Array, nodes: Nodes) => boolean {
     const machine = this.#machine;
@@ -100,7 +113,9 @@ export class StateKeys {
       return (mark: Value): readonly Value[] => {
         const values = Int32Array.from(codes, (code) => code());
         this.#orbits?.least(values, values);
-        return keyOf(mark, [...values], cut, (items) => tupleOf(heap, items));
+        return [[mark, ...values.subarray(0, cut)], [...values.subarray(cut)]].map((items) =>
+          items.length === 1 ? (items[0] as Value) : tupleOf(heap, items),
+        );
       };
     };
     const [ofInside, ofOutside] = [compileKey(this.#inside), compileKey(this.#outside)];
@@ -112,12 +127,6 @@ export class StateKeys {
       return (isInside ? ofInside(INSIDE) : ofOutside(dropped)).every((expected, at) => values[at] === expected);
     };
   }
-}
-
-/** A single value needs no node. */
-function keyOf<T>(mark: T, leaves: readonly T[], cut: number, tuple: (items: readonly T[]) => T): readonly T[] {
-  const parts = [[mark, ...leaves.slice(0, cut)], leaves.slice(cut)];
-  return parts.map((items) => (items.length === 1 ? (items[0] as T) : tuple(items)));
 }
 
 function storeAll(address: number, words: readonly Word[]): Word {

@@ -4,6 +4,7 @@ import type { Local } from "../../../wasm/function-builder.js";
 import { isSymmetricNative } from "../../evaluate/asymmetry.js";
 import { is, part, type Scope, type TermOf } from "../../evaluate/index.js";
 import { isLazy } from "../../evaluate/sets.js";
+import { isSumOrUnion } from "../../evaluate/symmetry/folds.js";
 import { nativeOf, UNREAD_WRITE } from "../../library/index.js";
 import { withValues } from "./binders.js";
 import type { Frame } from "./frame.js";
@@ -11,15 +12,23 @@ import { FOLDS, OPERATIONS, type Operator } from "./library.js";
 import { fail, failed, numberOf, TRUE } from "./runtime/nodes.js";
 import { decimalOf } from "./runtime/strings.js";
 import {
+  all,
   allNamed,
   any,
+  assign,
+  atMost,
   bitAnd,
   choice,
   drop,
   instruction,
   inTurn,
+  less,
+  minus,
   named,
   not,
+  plus,
+  SKIP,
+  shiftRight,
   type Word,
   when,
 } from "./runtime/words.js";
@@ -64,16 +73,40 @@ export function native(term: TermOf<"native">, frame: Frame): Word {
     throw new Unsupported(`\`${name}\``, span);
   const operators = args.flatMap((each) => (is(each, "lambda") ? [operatorOf(each, frame)] : []));
   const values = args.flatMap((each) => (is(each, "lambda") ? [] : [frame.value(each)]));
-  return allNamed(values, (...given) => {
+  const resultOf = (given: readonly Local[], used = operators): Word => {
     const general =
       operation?.(...given) ??
-      fold?.(operators as [Operator, Operator, Operator], ...given) ??
-      frame.unit.questions.ask(term.expr, operators, given);
+      fold?.(used as [Operator, Operator, Operator], ...given) ??
+      frame.unit.questions.ask(term.expr, used, given);
     const [first = 0] = given;
-    const result = key === "TLC!ToString" ? choice(bitAnd(first, 1), decimalOf(first), general) : general;
-    if (watch === undefined || isSymmetricNative(module, name)) return result;
-    // The evaluator would count an event.
+    return key === "TLC!ToString" ? choice(bitAnd(first, 1), decimalOf(first), general) : general;
+  };
+  if (watch === undefined || isSymmetricNative(module, name)) return allNamed(values, (...given) => resultOf(given));
+  const isLeft = fold !== undefined && watch.permutations > MAX_FOLDED_IMAGES;
+  const isSum = fold !== undefined && isSumOrUnion(term, frame.context);
+  return allNamed([isSum ? 0 : MAX_BOUND, ...values], (bound, ...given) => {
+    const measured = operators.map(
+      (step): Operator =>
+        (...terms) =>
+          named(step(...terms), (sum) => inTurn(addTo(bound, sum), sum)),
+    );
     const isSuspect = (found: Local): Word => any([...given, found].map((value) => hasModelValues(value)));
-    return named(result, (found) => inTurn(when(isSuspect(found), fail), found));
+    return inTurn(
+      isSum ? addTo(bound, present(given[0])) : SKIP,
+      named(resultOf(given, isSum ? measured : operators), (found) =>
+        inTurn(when(all([atMost(MAX_BOUND, bound), isSuspect(found)]), isLeft ? fail : frame.unit.event), found),
+      ),
+    );
   });
+}
+
+/** The evaluator verifies a fold by the subsets of its set. That is faster beyond this many permutations. */
+const MAX_FOLDED_IMAGES = 720;
+
+/** If the base and the partial sums of a fold add up to less, without their signs, no order of its terms overflows. */
+const MAX_BOUND = 1 << 28;
+
+function addTo(bound: Local, sum: Local): Word {
+  const size = shiftRight(choice(less(sum, 0), minus(2, sum), sum), 1);
+  return when(less(bound, MAX_BOUND), assign(bound, choice(bitAnd(sum, 1), plus(bound, size), MAX_BOUND)));
 }

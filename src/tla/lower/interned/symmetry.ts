@@ -1,11 +1,12 @@
 import { present } from "../../../base/present.js";
+import { isSwitchedOff } from "../../../base/shortcuts.js";
 import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
 import type { Callee, Local } from "../../../wasm/function-builder.js";
 import type { Orbits } from "../../engine/orbits.js";
 import { fromString, type Heap, modelValue } from "../../values/index.js";
 import * as Tag from "../../values/nodes.js";
 import { scalarOf } from "./constants.js";
-import { remembered } from "./runtime/caches.js";
+import { keptRoutine, remembered, slotOf } from "./runtime/caches.js";
 import {
   boolean,
   built,
@@ -50,6 +51,7 @@ import {
   named,
   not,
   plus,
+  rare,
   routine,
   SKIP,
   same,
@@ -59,6 +61,7 @@ import {
   times,
   type Word,
   when,
+  wordAt,
 } from "./runtime/words.js";
 
 /* Selects the representatives of engine/orbits.ts, by the hashes of engine/image-hashes.ts. */
@@ -92,6 +95,7 @@ export function provideGroup(module: ModuleContext, orbits: Orbits, heap: Heap):
 }
 
 const ofGroup = (member: keyof Group): Word => later((module) => present(groups.get(module))[member]);
+export const groupSize = ofGroup("size");
 /** The rank of an atom, times four, is in its low bits. */
 const ofAtom = (table: keyof Group, atom: Word): Word => load(plus(ofGroup(table), bitAnd(atom, (1 << TAG_SHIFT) - 4)));
 
@@ -131,32 +135,86 @@ const hashOf: (value: Word) => Word = routine((value: Local) =>
   }),
 );
 
-/** The hash of the image of a value that has model values. */
-const imageHash: (value: Word, permutation: Word) => Word = routine((value: Local, permutation: Local) => {
+/** What an item adds to the hash of the image of a set or function. Its key in a set is 0. */
+function hashOfItem(key: Local, item: Local, permutation: Local): Word {
   const ofPart = (part: Word): Word => choice(hasModelValues(part), imageHash(part, permutation), hashOf(part));
-  const ofEntry = (key: Word, part: Word): Word =>
+  const ofEntry = choice(
+    hasModelValues(key),
     choice(
-      hasModelValues(key),
-      choice(
-        hasModelValues(part),
-        paired(imageHash(key, permutation), imageHash(part, permutation)),
-        paired(hashOf(part), imageHash(key, permutation)),
-      ),
-      paired(hashOf(key), ofPart(part)),
-    );
-  const ofNode = allNamed([tagOf(value), choice(isSet(value), 0, domainOf(value))], (sum, keys) =>
+      hasModelValues(item),
+      paired(imageHash(key, permutation), imageHash(item, permutation)),
+      paired(hashOf(item), imageHash(key, permutation)),
+    ),
+    paired(hashOf(key), ofPart(item)),
+  );
+  return choice(key, ofEntry, paired(Tag.TRUE, ofPart(item)));
+}
+
+function eachEntry(node: Local, body: (key: Local, item: Local) => Word): Word {
+  return named(choice(isSet(node), 0, domainOf(node)), (keys) =>
+    eachItem(node, (item, at) => named(choice(keys, itemOf(keys, at), 0), (key) => body(key, item))),
+  );
+}
+
+/** The hash of the image of a value that has model values. A new set or function has mostly old items. */
+const imageHash: (value: Word, permutation: Word) => Word = routine((value: Local, permutation: Local) => {
+  const ofItem = (key: Local, item: Local): Word =>
+    remembered([key, item, permutation], CACHE_BITS, hashOfItem(key, item, permutation));
+  const ofNode = named(tagOf(value), (sum) =>
     inTurn(
-      eachItem(value, (item, at) =>
-        assign(sum, plus(sum, choice(keys, ofEntry(itemOf(keys, at), item), paired(Tag.TRUE, ofPart(item))))),
-      ),
+      eachEntry(value, (key, item) => assign(sum, plus(sum, ofItem(key, item)))),
       sum,
     ),
   );
-  const inputs = [value, permutation];
-  return choice(isNode(value), remembered(inputs, CACHE_BITS + 1, ofNode), hashOf(image(value, permutation)));
+  return choice(isNode(value), remembered([value, permutation], CACHE_BITS, ofNode), hashOf(image(value, permutation)));
 });
 
-const image: (value: Word, permutation: Word) => Word = routine((value: Local, permutation: Local) => {
+/** The words for rows of hashes, and the largest group that has rows. */
+const ROWS = { words: 1 << 18, group: 1 << 10 };
+
+/** Returns the address of `hashOfItem` for each permutation. A row follows its key and item. Neither is young. */
+const rowOfItem = routine((key: Local, item: Local) =>
+  later((module) => {
+    const words = 2 + present(groups.get(module)).size;
+    const bits = Math.floor(Math.log2(ROWS.words / words));
+    // The last vector of a row may end in the next.
+    const table = module.allocate(((4 * words) << bits) + 16);
+    return named(wordAt(table, times(slotOf([key, item], bits), words)), (entry) => {
+      const fill = count(0, groupSize, (by) => store(wordAt(entry, by), hashOfItem(key, item, by), 8));
+      const renew = rare(fill, store(entry, key), store(entry, choice(halt.value, 0, item), 4));
+      return inTurn(when(any([differs(load(entry), key), differs(load(entry, 4), item)]), renew), plus(entry, 8));
+    });
+  }),
+);
+
+/** Returns the address of `imageHash` of a node for each permutation. */
+const rowOfNode = routine((node: Local) =>
+  later((module) => {
+    const vectors = Math.ceil(present(groups.get(module)).size / 4);
+    const sums = module.allocate(16 * vectors);
+    const addVector = (to: Local, from: Word): Word =>
+      inTurn(to, from, ({ code }) => code.vectorLoad().get(to).vectorLoad().vector("i32x4.add").vectorStore());
+    const add = (row: Local): Word =>
+      count(0, vectors, (at) => named(plus(sums, times(at, 16)), (to) => addVector(to, plus(row, times(at, 16)))));
+    return inTurn(
+      named(tagOf(node), (tag) => count(0, groupSize, (by) => store(wordAt(sums, by), tag))),
+      eachEntry(node, (key, item) => named(rowOfItem(key, item), add)),
+      sums,
+    );
+  }),
+);
+
+/** Returns a row if many permutations need the hash of a value, or else 0. */
+function rowIfMany(list: Local, value: Local): Word {
+  return later((module) => {
+    const { size } = present(groups.get(module));
+    if (size > ROWS.group || isSwitchedOff("interned-hash-rows")) return 0;
+    return choice(all([isNode(value), less(size, times(sizeOf(list), 4))]), rowOfNode(value), 0);
+  });
+}
+
+/** Takes any permutation but the identity. */
+const keptImage = keptRoutine(CACHE_BITS, (value, permutation) => {
   const of = (part: Word): Word => image(part, permutation);
   const ofModel = named(ofAtom("images", value), (row) => choice(row, load(plus(row, times(permutation, 4))), value));
   const ofSet = setOf(eachItem(value, (element) => push(of(element))));
@@ -170,15 +228,14 @@ const image: (value: Word, permutation: Word) => Word = routine((value: Local, p
     const fill = (start: Local): Word => eachItem(value, (item, at) => setSlot(plus(start, placeOf(at)), of(item)));
     return built(mark, (start) => inTurn(pushItems(value, 0, sizeOf(value)), when(not(halt.value), fill(start))));
   });
-  return inTurn(
-    when(any([not(permutation), not(hasModelValues(value))]), exit(value)),
-    choice(
-      isNode(value),
-      remembered([value, permutation], CACHE_BITS, choice(isSet(value), ofSet, ofFunction)),
-      ofModel,
-    ),
-  );
+  return choice(hasModelValues(value), choice(isNode(value), choice(isSet(value), ofSet, ofFunction), ofModel), value);
 });
+
+export function image(given: Word, permutation: Word): Word {
+  return allNamed([given, permutation], (value, by) =>
+    choice(any([bitAnd(value, 1), not(by)]), value, keptImage(value, by)),
+  );
+}
 
 const indexIn = routine((set: Local, key: Local) =>
   inTurn(
@@ -189,7 +246,7 @@ const indexIn = routine((set: Local, key: Local) =>
 
 /** True if some permutation changes the value. */
 export const isMoved = routine((value: Local) =>
-  all([hasModelValues(value), some(1, ofGroup("size"), (permutation) => differs(image(value, permutation), value))]),
+  all([hasModelValues(value), some(1, groupSize, (permutation) => differs(image(value, permutation), value))]),
 );
 
 /** Keeps those permutations on the stack, from an index on, whose measure is least. */
@@ -219,38 +276,47 @@ function keepLeast(base: Local, measure: (permutation: Local) => Word, compare: 
  */
 
 const allPermutations = routine(() => {
-  const list = built(TUPLE_MARK, () => count(0, ofGroup("size"), (permutation) => push(permutation)));
+  const list = built(TUPLE_MARK, () => count(0, groupSize, (permutation) => push(permutation)));
   return remembered([], 0, list);
 });
 
-/** Returns a routine that keeps those permutations of a list under which a value has the least measure. */
-function narrowing(measure: typeof image, compare: (a: Local, b: Local) => Word) {
-  return routine((list: Local, value: Local) => {
-    const rest = built(TUPLE_MARK, (start) =>
-      inTurn(
-        pushItems(list, 0, sizeOf(list)),
-        keepLeast(start, (permutation) => measure(value, permutation), compare),
-      ),
-    );
-    return remembered([list, value], CACHE_BITS, choice(hasModelValues(value), rest, list));
-  });
+/** Keeps those permutations of a list that have the least measure. */
+function narrowed(list: Local, measure: (permutation: Local) => Word, compare: (a: Local, b: Local) => Word): Word {
+  return built(TUPLE_MARK, (start) => inTurn(pushItems(list, 0, sizeOf(list)), keepLeast(start, measure, compare)));
 }
 
-const byHashes = narrowing(imageHash, less);
-const byImages = narrowing(image, (a, b) => less(order(a, b), 0));
+const byHashes = keptRoutine(CACHE_BITS, (list, value) => {
+  const rest = named(rowIfMany(list, value), (row) =>
+    narrowed(list, (by) => choice(row, load(wordAt(row, by)), imageHash(value, by)), less),
+  );
+  return choice(hasModelValues(value), rest, list);
+});
+
+const byImages = keptRoutine(CACHE_BITS, (list, value) => {
+  const rest = narrowed(
+    list,
+    (by) => image(value, by),
+    (a, b) => less(order(a, b), 0),
+  );
+  return choice(hasModelValues(value), rest, list);
+});
+
+/** Replaces some values at an address by their images. */
+export const toImage = routine(
+  (address: Local, length: Local, permutation: Local) =>
+    count(0, length, (at) => store(wordAt(address, at), image(load(wordAt(address, at)), permutation))),
+  0,
+);
 
 /** Replaces some values at an address by their least image. It follows `Candidates.least`. */
 export const toLeastImage = routine((address: Local, length: Local) => {
-  const addressOf = (at: Local): Word => plus(address, times(at, 4));
   return named(allPermutations(), (list) => {
-    const narrowBy = (narrow: typeof byHashes): Word =>
-      drop(
-        some(0, length, (at) =>
-          any([less(sizeOf(list), 2), inTurn(assign(list, narrow(list, load(addressOf(at)))), 0)]),
-        ),
-      );
-    const permute = (best: Local): Word =>
-      count(0, length, (at) => store(addressOf(at), image(load(addressOf(at)), best)));
+    const narrowBy = (narrow: typeof byHashes): Word => {
+      const byValue = (value: Local): Word => when(not(bitAnd(value, 1)), assign(list, narrow(list, value)));
+      const isDone = less(sizeOf(list), 2);
+      return drop(some(0, length, (at) => any([isDone, inTurn(named(load(wordAt(address, at)), byValue), 0)])));
+    };
+    const permute = (best: Local): Word => when(best, toImage(address, length, best));
     return inTurn(narrowBy(byHashes), narrowBy(byImages), when(not(halt.value), named(itemOf(list, 0), permute)));
   });
 }, 0);

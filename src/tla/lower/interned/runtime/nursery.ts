@@ -17,14 +17,15 @@ import {
   not,
   onceInModule,
   plus,
+  rare,
   register,
   repeatWhile,
   routine,
-  shiftLeft,
   some,
   store,
   type Word,
   when,
+  wordAt,
 } from "./words.js";
 
 /*
@@ -58,11 +59,10 @@ const clearListed = routine(() => {
 }, 0);
 
 /** The nodes stay readable until it is opened again. */
-export const closeNursery = when(isNurseryOpen, clearListed());
+export const closeNursery = when(isNurseryOpen, rare(clearListed()));
 
 const list = (address: Word): Word => inTurn(listed.set(minus(listed.value, 4)), store(listed.value, address));
 const lacks = (bytes: Word): Word => less(minus(listed.value, free.value), bytes);
-const wordAt = (address: Word, at: Word): Word => plus(address, shiftLeft(at, 2));
 
 const listIfYoung = routine(
   (entry: Local, words: Local) =>
@@ -76,7 +76,7 @@ const listIfYoung = routine(
 
 /** Each new entry of a cache needs this. If one of its words is young, the first is cleared with the nursery. */
 export function forgetWithYoung(entry: Word, words: number): Word {
-  return when(isNurseryOpen, listIfYoung(entry, words));
+  return when(isNurseryOpen, rare(listIfYoung(entry, words)));
 }
 
 /** Returns from the function with the node of a bucket that has these words. */

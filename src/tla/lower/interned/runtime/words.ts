@@ -47,6 +47,7 @@ export const bitOr = instruction("i32.or");
 export const bitXor = instruction("i32.xor");
 export const shiftLeft = instruction("i32.shl");
 export const shiftRight = instruction("i32.shr_u");
+export const rotateRight = instruction("i32.rotr");
 export const same = instruction("i32.eq");
 export const differs = instruction("i32.ne");
 export const less = instruction("i32.lt_s");
@@ -64,6 +65,11 @@ export function store(address: Word, word: Word, offset = 0): Word {
   return inTurn(address, word, ({ code }) => code.memory("i32.store", offset));
 }
 
+/** The address of a word in a row of them. */
+export function wordAt(address: Word, at: Word): Word {
+  return plus(address, shiftLeft(at, 2));
+}
+
 export function assign(local: Local, word: Word): Word {
   return inTurn(word, ({ code }) => code.set(local));
 }
@@ -72,26 +78,53 @@ export function call(callee: Callee, ...operands: readonly Word[]): Word {
   return inTurn(...operands, ({ code }) => code.call(callee));
 }
 
+const rareWords = new WeakSet<object>();
+
+/** Marks a branch that is hardly ever taken. V8 then moves it aside, and saves no registers for its calls elsewhere. */
+export function rare(...words: readonly Word[]): Word {
+  const word = inTurn(...words);
+  rareWords.add(word as object);
+  return word;
+}
+
+const isRare = (word: Word | undefined): boolean => rareWords.has(word as object);
+
+function branch(type: "none" | "i32", truth: Word, yes: Word, no: Word | undefined): Word {
+  return (output) => {
+    write(output, truth);
+    if (isRare(yes) !== isRare(no)) output.code.hint(isRare(no));
+    output.code.if(type, () => write(output, yes), no === undefined ? no : () => write(output, no));
+  };
+}
+
 export function when(truth: Word, ...body: readonly Word[]): Word {
-  return either(truth, inTurn(...body), undefined);
+  return branch("none", truth, isRare(body[0]) ? rare(...body) : inTurn(...body), undefined);
 }
 
 /** Runs one of two statements. */
 export function either(truth: Word, yes: Word, no: Word | undefined): Word {
-  return inTurn(truth, (output) =>
-    output.code.if("none", () => write(output, yes), no === undefined ? no : () => write(output, no)),
-  );
+  return branch("none", truth, yes, no);
 }
 
 /** Evaluates one of two values. */
 export function choice(truth: Word, yes: Word, no: Word): Word {
-  return inTurn(truth, (output) =>
-    output.code.if(
-      "i32",
-      () => write(output, yes),
-      () => write(output, no),
-    ),
-  );
+  return branch("i32", truth, yes, no);
+}
+
+/** Like `choice(all(truths), usual, other)`, if the truths nearly always hold. */
+export function mostly(truths: readonly Word[], usual: Word, other: Word): Word {
+  return (output) =>
+    output.code.block("i32", (end) => {
+      output.code.block("none", (isFalse) => {
+        for (const truth of truths) {
+          write(output, truth);
+          output.code.op("i32.eqz").hint(false).brIf(isFalse);
+        }
+        write(output, usual);
+        output.code.br(end);
+      });
+      write(output, other);
+    });
 }
 
 /** 1 if all truths hold. It stops at the first that does not. */
