@@ -16,7 +16,7 @@ import { SHORTENING } from "../work.js";
 import { seekEndlessRun } from "./endless-run.js";
 
 /*
- * Two tasks that end a search whose answer is known, if it would never end by itself. A finite search goes on, and
+ * Three tasks that end a search whose answer is known, if it would never end by itself. A finite search goes on, and
  * keeps its counts and its shortest trace.
  */
 
@@ -47,6 +47,29 @@ export function endAtFailure({ model, options }: Agenda): Task | undefined {
     if (mayEnd) facts.isEndless ||= endlessVariantOf(model, options.claims) !== undefined;
     if (!mayEnd || !facts.isEndless) options.onGoingOn?.(news(), model);
     return mayEnd && (await turn.until(() => facts.isEndless)) ? cutHere(turn.first.result()) : undefined;
+  };
+  return { run };
+}
+
+/** Under `continue`, an endless search would keep the other values of the constants from their turns. */
+export function endForOtherValues({ model, options }: Agenda): Task | undefined {
+  if (!options.hasOtherValues || !options.continue || options.tested || isLimited(options)) return undefined;
+  const run = async (turn: Turn): Promise<CheckResult | undefined> => {
+    const { facts } = turn;
+    let [dueReach, isProved] = [0, undefined as boolean | undefined];
+    const isDue = (): boolean =>
+      turn.reach >= dueReach &&
+      (turn.reach >= FIRST_LOOK.states || turn.first.counts.depth >= FIRST_LOOK.depth) &&
+      facts.hasFailure === facts.isShortened &&
+      !facts.isDeciding;
+    while (await turn.until(isDue)) {
+      dueReach = GROWTH * turn.reach;
+      const known = turn.first.result();
+      if (!facts.hasFailure && known.status !== "fails") continue;
+      isProved ??= endlessVariantOf(model, options.claims) !== undefined;
+      if (isProved || facts.isEndless || facts.seemsEndless) return cutHere(known);
+    }
+    return undefined;
   };
   return { run };
 }

@@ -50,6 +50,8 @@ export interface Request extends PublicRequest {
   readonly bounded?: Bounds | true | undefined;
   /** The expectations of a test. The search of an endless spec ends once it is known whether they are met. */
   readonly tested?: ChosenModel | undefined;
+  /** True if other values of the constants wait. Then even `continue` stops an endless spec that fails. */
+  readonly hasOtherValues?: boolean | undefined;
   /** True for the searches for bugs beside a long search, and for random runs after a cut-off. */
   readonly maySeekBugs?: boolean | undefined;
   /** Stops the search like an interrupt, soon after it has taken more steps. */

@@ -203,6 +203,7 @@ class Checks {
     const onNotice = (text: string): void => void (this.#isNew(text) && host.onNotice(text));
     const optionsFor: Host["optionsFor"] = (settings) => ({
       ...host.optionsFor?.(settings),
+      hasOtherValues: true,
       onGoingOn: (found, model) => this.#printNew(values, found, model),
     });
     return FileCheck.open(this.file, { ...command, ...own }, { ...host, onNotice, optionsFor });

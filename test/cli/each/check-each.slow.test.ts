@@ -88,6 +88,21 @@ it("a verdict in doubt has its reason, and a hunt names an action that it never 
   );
 });
 
+it.each([
+  [
+    "up.steps",
+    "spec Up  const N = 1  var n: 0.. = 0  action Up { when N == 1 or n < 2  n += 1 }  invariant Small: n < 3",
+  ],
+  [
+    "Up.tla",
+    "---- MODULE Up ----\nEXTENDS Naturals\nCONSTANT N\nVARIABLE n\nInit == n = 0\nSmall == n < 3\nNext == (N = 1 \\/ n < 2) /\\ n' = n + 1\n====",
+  ],
+])("--continue gets past a failing value of %s that has infinitely many states", (name, text) => {
+  const cwd = folderWith({ [name]: text, "Up.cfg": "INIT Init NEXT Next CONSTANT N = 1 INVARIANT Small" });
+  const { status, stdout } = run(`check ${name} --each N=1..2 --continue --no-deadlock --format json`, { cwd });
+  expect([status, statusesIn(stdout)]).toEqual([1, ["fails", "holds"]]);
+});
+
 it("a hunt with --continue goes on in a combination that has failed, and keeps each find once", () => {
   const spec = `spec Up  const N = 1  var n: 0.. = 0
     action Up(by in 1..N) { n := n + by }  action Wrong { when n == 1  n := n - 5 }  invariant Small: n < 3`;
