@@ -7,7 +7,14 @@ import type { SymmetryUsed } from "../engine/reduction.js";
 import type { Remark } from "../engine/remark.js";
 import type { Searched, UnforcedCheck } from "../engine/remarks/doubt.js";
 import type { Gap } from "../engine/remarks/gap.js";
-import type { CheckResult, ClaimResult, Cut, EngineUsed, FaultResult } from "../engine/result.js";
+import {
+  type CheckResult,
+  type ClaimResult,
+  type Cut,
+  type EngineUsed,
+  type FaultResult,
+  listSelected,
+} from "../engine/result.js";
 import type { PathState } from "../search/path.js";
 import { withDoubtsOnSearch } from "./ask-doubts.js";
 import { withAssumed } from "./outcome/assumed.js";
@@ -43,7 +50,8 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
     return choicesHere === undefined ? claim : { ...claim, choices: choicesHere };
   });
   const path = (id: number | undefined): readonly PathState<S>[] => (id === undefined ? [] : search.path(id));
-  const gaps = listOpenGaps([...gapsOfSearch(engine, search), ...(context.temporal.gaps ?? [])], claims, engine.model);
+  const ofSearch = gapsOfSearch(engine, search, listSelected({ claims }));
+  const gaps = listOpenGaps([...ofSearch, ...(context.temporal.gaps ?? [])], claims, engine.model);
   const hasFailed = verdicts.hasFailed || context.temporal.faults.length > 0;
   const result: CheckResult = {
     ...headOf(engine),

@@ -17,7 +17,7 @@ import { MEMORY } from "../engine/memory/buffers.js";
 import type { Outline } from "../engine/outline.js";
 import { hasRemark } from "../engine/remark.js";
 import { gapsOf } from "../engine/remarks/gap.js";
-import type { CheckResult } from "../engine/result.js";
+import { type CheckResult, listSelected } from "../engine/result.js";
 import { isStepsModel, languageOf } from "../languages.js";
 import { checkWithin } from "../node/check-within.js";
 import { describeExclusion, type FileCompilation, inputsOf, type SpecOptions } from "../node/compile-file.js";
@@ -479,7 +479,8 @@ async function runSearch(
   const last = isCutByMachine(result.cut) ? result : (unreduced ?? result);
   // The search without the view may find a violation, also if the model accepts that view.
   const isViewOpen =
-    languageOf(model).evaluating?.inexactView(model) !== undefined && hasRemark(result, "variant unfinished");
+    languageOf(model).evaluating?.inexactView(model, listSelected(result)) !== undefined &&
+    hasRemark(result, "variant unfinished");
   const end = reasonForEnd(last.cut, signal) ?? (isViewOpen ? "not decided: a further search was cut off" : undefined);
   const compared = chosen ? (config ? compareConfig : compareModel)(result, chosen, unreduced) : { failures: [] };
   const failures = end === undefined ? compared.failures : [end, ...describeUnfinishedTest(result, model, chosen)];

@@ -17,7 +17,8 @@ export async function checkPlainly<C extends Compiled<C>>(
   options: CheckOptions,
 ): Promise<Decided<CheckResult>> {
   const run = (model: Outline): Promise<CheckResult> => {
-    const hasFurtherSearch = model.time ?? languageOf(model).evaluating?.inexactView(model);
+    const names = model.claims.map(({ name }) => name);
+    const hasFurtherSearch = model.time ?? languageOf(model).evaluating?.inexactView(model, names);
     return hasFurtherSearch ? checkRealStates(model, options) : checkClaims(model, options);
   };
   return (await decide(compiled, CHECKS, { run })).result;

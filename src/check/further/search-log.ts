@@ -1,7 +1,7 @@
 import type { Outline } from "../../engine/outline.js";
 import { listRemarks, subjectOf } from "../../engine/remark.js";
 import { migrateResult, type StoredCheck } from "../../engine/remarks/migration.js";
-import type { CheckResult } from "../../engine/result.js";
+import { type CheckResult, listSelected } from "../../engine/result.js";
 import { engineFactoryOf, languageOf } from "../../languages.js";
 import type { Checkpoint, CheckpointWriter, EarlierSearch } from "../../search/packed/checkpoint.js";
 import { specChecksum } from "../../search/packed/snapshot.js";
@@ -144,7 +144,7 @@ export class SearchLog {
  */
 function trustsView(result: CheckResult, model: Outline): boolean {
   const hasOpenLoop = result.claims.some(({ trace }) => trace?.loop?.back && trace.loop.back.accesses === undefined);
-  if (hasOpenLoop && languageOf(model).evaluating?.inexactView(model) !== undefined) return true;
+  if (hasOpenLoop && languageOf(model).evaluating?.inexactView(model, listSelected(result)) !== undefined) return true;
   const view = listRemarks("finding", result).find((each) => each.code === "view assumed");
   if (view === undefined || !result.exact || result.gaps !== undefined) return false;
   return !result.claims.some(({ within }) => within.includes(subjectOf(view)));

@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
 import type { Outline } from "../../engine/outline.js";
 import { listRemarks, needsAllStates, remarkOn, withoutRemarks, withRemarks } from "../../engine/remark.js";
-import type { CheckResult } from "../../engine/result.js";
+import { type CheckResult, listSelected } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { checkClaims } from "../check-claims.js";
 import type { Clock } from "../clock.js";
@@ -29,7 +29,8 @@ export async function searchWithoutView(
   clock: Clock,
 ): Promise<{ readonly result: CheckResult; readonly model: Outline }> {
   const language = languageOf(model);
-  const view = first.exact && first.cut === undefined ? language.evaluating?.inexactView(model) : undefined;
+  const view =
+    first.exact && first.cut === undefined ? language.evaluating?.inexactView(model, listSelected(first)) : undefined;
   if (view === undefined || view.isWriting) return { result: first, model };
 
   if (!options.hasOtherVersion) options.onProvisional?.(withUnfinished(first, SEARCH, listUnrefuted(first)));

@@ -108,7 +108,8 @@ export function coverageOf<S>(engine: Engine<S>, search: SearchResult<S>, claim?
   const { model } = engine;
   const { counters, symmetry } = search;
   const isVerified = symmetry?.obstacle === undefined && search.isSymmetryVerified === true;
-  const view = inexactViewOf(model, search);
+  const claims = claim === undefined ? [] : [claim];
+  const view = inexactViewOf(model, search, claims);
   return {
     of: "states",
     hasAllInitialStates: counters.hasAllInitialStates,
@@ -118,7 +119,7 @@ export function coverageOf<S>(engine: Engine<S>, search: SearchResult<S>, claim?
     assumed: cuttingConstraints(model, search),
     acceptedView: view?.isAccepted ? view.name : undefined,
     reductions: symmetry === undefined ? [] : [{ name: "symmetry", isVerified }],
-    gaps: gapsOf(claim, gapsOfSearch(engine, search)),
+    gaps: gapsOf(claim, gapsOfSearch(engine, search, claims)),
   };
 }
 
@@ -129,16 +130,20 @@ const STOPPED_TIME: Gap = {
   repair: "Mend that step first.",
 };
 
-export function gapsOfSearch<S>(engine: Engine<S>, search: SearchResult<S>): readonly Gap[] {
+export function gapsOfSearch<S>(engine: Engine<S>, search: SearchResult<S>, claims: readonly string[]): readonly Gap[] {
   const gaps = [...(engine.gaps?.((search.evaluations ?? engine.counters).arms ?? []) ?? [])];
   const hasFailedStep = search.verdicts.faults.some(({ during }) => during.kind === "step");
   if (hasFailedStep && engine.model.time?.deadlines.length) gaps.push(STOPPED_TIME);
-  const view = inexactViewOf(engine.model, search);
-  return view === undefined || view.isAccepted ? gaps : [...gaps, view.gap];
+  const view = inexactViewOf(engine.model, search, claims);
+  return view === undefined || view.isAccepted ? gaps : [...gaps, ...view.gaps];
 }
 
-function inexactViewOf<S>(model: Outline, { counters }: SearchResult<S>): InexactView | undefined {
-  return counters.end === "exhausted" ? model.language?.evaluating?.inexactView(model) : undefined;
+function inexactViewOf<S>(
+  model: Outline,
+  { counters }: SearchResult<S>,
+  claims: readonly string[],
+): InexactView | undefined {
+  return counters.end === "exhausted" ? model.language?.evaluating?.inexactView(model, claims) : undefined;
 }
 
 /** Returns the names of the constraints that exclude states. */

@@ -36,13 +36,15 @@ export function findJoiningView<S>(
   { states, steps, start }: Lasso,
   graph: StateGraph<S>,
   { system, model }: Engine<S>,
+  claim: number,
 ): InexactView | undefined {
   const isReal = (step: number, at: number): boolean => {
     const [from, to] = [present(states[at]), present(states[at + 1] ?? states[start])];
     const found = step < 0 ? undefined : stepTo(system, graph.state(from), graph.branchOf(from, step));
     return found === undefined || ("state" in found && !system.haveOtherValues?.(found.state, graph.state(to)));
   };
-  return !graph.hasLoops || steps.every(isReal) ? undefined : model.language?.evaluating?.inexactView(model);
+  if (!graph.hasLoops || steps.every(isReal)) return undefined;
+  return model.language?.evaluating?.inexactView(model, [present(model.claims[claim]).name]);
 }
 
 /**

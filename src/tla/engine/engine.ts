@@ -6,7 +6,7 @@ import { noteOn } from "../../engine/note.js";
 import { dataFilesMember } from "../../engine/outline.js";
 import { listRemarks, replaceRemarks, withRemarks } from "../../engine/remark.js";
 import { gapsOf } from "../../engine/remarks/gap.js";
-import type { CheckResult, Explanation } from "../../engine/result.js";
+import { type CheckResult, type Explanation, listSelected } from "../../engine/result.js";
 import type { TemporalSemantics } from "../../engine/temporal.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import { fromDatum, toDatum, ValueError } from "../values/index.js";
@@ -179,7 +179,10 @@ function conclude(
   const { faults, ...verdicts } = isDecided ? checkPostconditions(machine, result, result.unexplored) : { faults: [] };
   const samples = faults.length > 0 ? [] : machine.randomCalls.remarksOnPostconditions(result);
   const ofSearch = findingsOf(machine, result);
-  const ofView = view !== undefined && result.status !== "fails" ? [remarkOnView(machine, view, result.exact)] : [];
+  const ofView =
+    view !== undefined && result.status !== "fails"
+      ? [remarkOnView(machine, view, listSelected(result), result.exact)]
+      : [];
   const ofReduction = [...symmetryFindings(machine.spec, isAsymmetric), ...ofView];
   const notes = machine.spec.notes.map((note) => noteOn("definition reads old value", note));
   const findings = [...fileFindings, ...ofSearch, ...ofReduction];

@@ -59,7 +59,11 @@ ${claims}`;
 
 function remarkOf(model: ReturnType<typeof modelOf>) {
   const { machine } = model as TlaModel;
-  return remarkOnView(machine, present(machine.spec.view));
+  return remarkOnView(
+    machine,
+    present(machine.spec.view),
+    machine.claims.map(({ name }) => name),
+  );
 }
 
 const LIVE = { claims: "P == []<>(x = 1)", config: "PROPERTY P" };

@@ -70,7 +70,7 @@ it("a small search under any view has the verdicts of the search without it", as
     const [viewed, whole] = [await check(model, options), await check(modelWith(""), options)];
     const [verdicts, expected] = [viewed, whole].map((each) => [each.status, statuses(each), each.faults.length > 0]);
     expect(verdicts, `${body}\n${config}`).toEqual(expected);
-    if (remarkOnView(machine, present(spec.view)).code !== "view exact") {
+    if (remarkOnView(machine, present(spec.view), ["Inv", "Moves", "Live"]).code !== "view exact") {
       counts.inexact += 1;
       continue;
     }

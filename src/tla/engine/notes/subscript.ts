@@ -5,6 +5,7 @@ import { is, part, type Term, variableOf } from "../../evaluate/index.js";
 import type { TlaClaim } from "../claims.js";
 import { incompleteSubscript } from "../errors.js";
 import type { Machine } from "../machine.js";
+import { HiddenParts } from "../views/hidden-parts.js";
 import { HiddenReads } from "../views/hidden-reads.js";
 
 /*
@@ -21,7 +22,7 @@ export function subscriptWarnings(machine: Machine): readonly Diagnostic[] {
   const names = missing.map(({ name }) => name);
   const warning = incompleteSubscript(behaviour.subscript.expr.span, names);
   const reason = `the steps that change only ${joinCode(names)} were not searched`;
-  const steps = new HiddenReads(machine, missing);
+  const steps = new HiddenReads(machine, HiddenParts.ofVariables(machine, missing));
   steps.visitAction(behaviour.next.term);
   if (steps.first !== undefined) return [asMisreading(warning, reason)];
   const claims = machine.claims.filter((claim) => mayDepend(claim, missing, machine)).map(({ name }) => name);
@@ -40,7 +41,7 @@ function listWholeVariables(subscript: Term, machine: Machine): readonly Declara
 function mayDepend(claim: TlaClaim, missing: readonly Declaration[], machine: Machine): boolean {
   if (claim.part === "initial") return false;
   const { spec, evaluator, behaviour } = machine;
-  const reads = new HiddenReads(machine, missing);
+  const reads = new HiddenReads(machine, HiddenParts.ofVariables(machine, missing));
   for (const { term } of claim.conjuncts) reads.visit(term);
   for (const { expr } of [...spec.constraints, ...spec.actionConstraints]) reads.visit(evaluator.term(expr));
   for (const { term } of claim.part === "liveness" ? (behaviour?.temporal ?? []) : []) {

@@ -20,15 +20,19 @@ import {
 import { isListed, mayTestFail } from "../../evaluate/membership/hidden-errors.js";
 import { operatorOf } from "../../evaluate/membership/origins.js";
 import type { Machine } from "../machine.js";
+import type { HiddenParts, HiddenUse } from "./hidden-parts.js";
+import { hasDomain, includes, type Part } from "./parts.js";
+import { entryOf, pathOf } from "./paths.js";
 import { type Shapes, shapesOf } from "./shapes.js";
 
 /*
  * Finds a place where the value of a hidden variable can matter. Every use is such a place, except in the first
  * `h' = e`, `h' \in S` or `UNCHANGED h` of a branch. Hidden variables may occur in `e` if they cannot make it fail.
+ *
+ * If the view keeps a part of `h`, a use of only that part is none. That part of `e` must depend on nothing hidden.
  */
 
-export interface Read {
-  readonly variable: Declaration;
+export interface Read extends HiddenUse {
   readonly span: Span;
   /** A predicate for the variable, as in "is read here". */
   readonly use: string;
@@ -60,7 +64,7 @@ const SHORT_CIRCUITS: readonly string[] = ["and", "or", "implies"];
 export class HiddenReads {
   first: Read | undefined;
   readonly #evaluator: Evaluator;
-  readonly #hidden: readonly Declaration[];
+  readonly #hidden: HiddenParts;
   readonly #shapes: Shapes;
   /** Each `f[k]` in the `e` of an `[f EXCEPT ![k] = e]`. Like `@`, it is evaluated only if it exists. */
   readonly #oldEntries = new Set<Expr>();
@@ -69,7 +73,7 @@ export class HiddenReads {
   #terms = 0;
   #writes = 0;
 
-  constructor(machine: Machine, hidden: readonly Declaration[]) {
+  constructor(machine: Machine, hidden: HiddenParts) {
     this.#evaluator = machine.evaluator;
     this.#hidden = hidden;
     this.#shapes = shapesOf(machine);
@@ -84,7 +88,9 @@ export class HiddenReads {
         this.visitAction(part(term, term.expr.operand));
         return false;
       }
-      if (!mayEnter || (variableOf(term.expr) && !this.#evaluator.unfold(term))) this.#report(term, use);
+      const path = is(term, "apply") ? pathOf(term, this.#evaluator) : undefined;
+      const isPart = path === undefined ? this.#hidden.isOpaque(term) : this.#hidden.isPartlyKept(path.variable);
+      if (!mayEnter || isPart || (variableOf(term.expr) && !this.#evaluator.unfold(term))) this.#report(term, use);
       if ("subscript" in term.expr) this.visitSubscript(part(term, term.expr.subscript));
       return true;
     });
@@ -95,7 +101,7 @@ export class HiddenReads {
     this.#evaluator.traverse(root, (term, mayEnter) => {
       if (this.first !== undefined || !this.#hiddenIn(term)) return false;
       const hasParts = this.#evaluator.level(term) > Level.action && !is(term, "fairness");
-      if (mayEnter && (hasParts || this.#evaluator.unfold(term))) return true;
+      if (mayEnter && !this.#hidden.isOpaque(term) && (hasParts || this.#evaluator.unfold(term))) return true;
       const isStep = is(term, "box") || is(term, "angle");
       this.visit(isStep && isLikeView(part(term, term.expr.subscript)) ? part(term, term.expr.action) : term);
       return false;
@@ -161,13 +167,85 @@ export class HiddenReads {
     }
     this.#write(variable, term, assigned);
     if (this.#hiddenVariableOf(right) !== variable || term.expr.operator === "in") this.#writes += 1;
+    const place = part(left, (left.expr as ExprNode<"unary">).operand);
+    if (term.expr.operator === "equal") this.#visitStored(right, place);
     // Any other set may be empty for some hidden values.
-    if (term.expr.operator === "equal" || is(right, "set")) this.#visitNewValue(right, undefined);
-    else this.visit(right);
+    else if (!is(right, "set")) this.visit(right);
+    else if (!this.#hidden.isPartlyKept(variable)) this.#visitNewValue(right, undefined);
+    else for (const item of childTermsOf(right)) this.#visitStored(item, place);
+  }
+
+  /** Visits the new value of a variable or a part of it. `place` is a term for the old one. */
+  #visitStored(given: Term, place: Term): void {
+    const evaluator = this.#evaluator;
+    const needed = this.#hidden.mostAt(present(pathOf(place, evaluator)));
+    if (needed === "none") this.#visitNewValue(given, undefined);
+    else if (needed === "all") this.visit(given);
+    else if (this.#hiddenIn(given) && this.#mayGoOn(given)) this.#visitEntries(evaluator.resolve(given), place, needed);
+  }
+
+  #visitEntries(term: Term, place: Term, needed: Part): void {
+    const path = pathOf(term, this.#evaluator);
+    // The variable stands for a key that is not constant.
+    const anyEntry = entryOf(place, place);
+    if (path !== undefined && includes(this.#hidden.leastAt(path), needed))
+      for (const key of path.keys) this.visit(key);
+    else if (is(term, "except")) this.#visitStoredUpdates(term, place);
+    else if (is(term, "record")) {
+      for (const { name, value } of term.expr.fields) {
+        const key = part(term, { kind: "string", value: name, span: value.span });
+        this.#visitStored(part(term, value), entryOf(place, key));
+      }
+    } else if (operatorOf(term.expr) === "Append" && hasDomain(needed)) {
+      const [items, item] = childTermsOf(term) as [Term, Term];
+      this.#visitStored(items, place);
+      this.#visitStored(item, anyEntry);
+    } else if (is(term, "if") || is(term, "case")) {
+      for (const guard of guardsOf(term.expr)) this.visit(part(term, guard));
+      for (const arm of armsOf(term.expr)) this.#visitStored(part(term, arm), place);
+    } else if (is(term, "function")) {
+      const parts = childTermsOf(term);
+      const body = present(parts.find(({ expr }) => expr === term.expr.body));
+      for (const set of parts) if (set !== body) this.visit(set);
+      this.#visitStored(body, anyEntry);
+    } else this.visit(term);
+  }
+
+  #visitStoredUpdates(term: TermOf<"except">, place: Term): void {
+    this.#visitStored(part(term, term.expr.function), place);
+    for (const { path, old, value } of term.expr.updates) {
+      let [entry, mayLackKey] = [place, false];
+      for (const key of path) {
+        this.visit(part(term, key));
+        mayLackKey ||= !this.#hasKnownKey(entry, part(term, key));
+        entry = entryOf(entry, part(term, key));
+        this.#oldEntries.add(entry.expr);
+      }
+      const stored = { expr: value, scope: term.scope.with([[old, { kind: "term", term: entry }]]) };
+      this.#visitStored(stored, entry);
+      // The new entry is evaluated only if its key exists.
+      if (mayLackKey) this.#visitNewValue(stored, place);
+    }
+  }
+
+  /** True for a field, and for a key whose existence does not depend on hidden values. */
+  #hasKnownKey(whole: Term, key: Term): boolean {
+    const path = pathOf(whole, this.#evaluator);
+    return path !== undefined && (is(this.#evaluator.resolve(key), "string") || hasDomain(this.#hidden.leastAt(path)));
+  }
+
+  /** Returns the keys of a path like `node[n].at`, if the view keeps a part of `node[n]`. */
+  #keysToHiddenPart(term: Term): readonly Term[] | undefined {
+    if (!is(term, "apply")) return undefined;
+    const [whole, key] = [part(term, term.expr.function), part(term, term.expr.key)];
+    const path = pathOf(whole, this.#evaluator);
+    const isAtBorder = path !== undefined && typeof this.#hidden.leastAt(path) === "object";
+    return isAtBorder && this.#hasKnownKey(whole, key) ? [...path.keys, key] : undefined;
   }
 
   #write(variable: Declaration, { expr }: Term, assigned: Assigned): void {
-    if (assigned.has(variable)) this.first ??= { variable, span: expr.span, use: "already has its new value here" };
+    if (assigned.has(variable))
+      this.first ??= { variable, name: variable.name, span: expr.span, use: "already has its new value here" };
     assigned.add(variable);
   }
 
@@ -179,7 +257,9 @@ export class HiddenReads {
     const variable = this.#hiddenVariableOf(term);
     if (variable !== undefined && this.#shapes.mixed.has(variable)) this.#report(term, MAY_FAIL);
     if (condition !== undefined && this.#isOperandOf(condition, term)) return;
-    if (is(term, "except")) this.#visitUpdates(term, condition);
+    const keys = condition === undefined ? this.#keysToHiddenPart(term) : undefined;
+    if (keys !== undefined) for (const key of keys) this.visit(key, MAY_FAIL);
+    else if (is(term, "except")) this.#visitUpdates(term, condition);
     else if (this.#isEntryOfTable(term)) this.#visitNewValue(present(childTermsOf(term)[0]), condition);
     else if (this.#oldEntries.has(term.expr)) this.#visitNewValue(present(childTermsOf(term)[0]), condition);
     else if (!isNameOfValue(term.expr)) this.#visitOperation(term, condition);
@@ -275,8 +355,9 @@ export class HiddenReads {
         this.#visitNewValue(part(term, key), condition);
       }
       for (const entry of oldEntriesOf(update, term.expr)) this.#oldEntries.add(entry);
-      // `@` is as hidden as the function.
-      const scope = term.scope.with([[update.old, { kind: "term", term: whole }]]);
+      // `@` is as hidden as the function. The tuple keeps `@[k]` from counting as an entry of that function.
+      const old = part(term, { kind: "tuple", items: [whole.expr], span: whole.expr.span });
+      const scope = term.scope.with([[update.old, { kind: "term", term: old }]]);
       // The new entry is evaluated only if its key exists.
       const hasFixedKey = this.#isTable(whole) && update.path.slice(1).every(({ kind }) => kind === "string");
       this.#visitNewValue({ expr: update.value, scope }, condition ?? (hasFixedKey ? undefined : term));
@@ -288,19 +369,18 @@ export class HiddenReads {
     return this.first === undefined;
   }
 
-  #hiddenIn(term: Term): Declaration | undefined {
-    const used = this.#evaluator.uses(term);
-    return this.#hidden.find((each) => used.has(each));
+  #hiddenIn(term: Term): HiddenUse | undefined {
+    return this.#hidden.useIn(term);
   }
 
   #hiddenVariableOf(term: Term): Declaration | undefined {
     const variable = variableOf(this.#evaluator.resolve(term).expr);
-    return this.#hidden.find((each) => each === variable);
+    return this.#hidden.variables.find((each) => each === variable);
   }
 
   #report(term: Term, use: string, span = term.expr.span): void {
-    const variable = this.#hiddenIn(term);
-    if (variable !== undefined) this.first ??= { variable, span, use };
+    const hidden = this.#hiddenIn(term);
+    if (hidden !== undefined) this.first ??= { ...hidden, span, use };
   }
 }
 

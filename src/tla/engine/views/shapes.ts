@@ -2,6 +2,7 @@ import { resultOrFault } from "../../../engine/transition-system.js";
 import type { Declaration } from "../../core.js";
 import { armsOf, type Evaluator, is, Level, part, type Term, variableOf } from "../../evaluate/index.js";
 import { operatorOf } from "../../evaluate/membership/origins.js";
+import { isRecursiveCall } from "../../evaluate/unfold.js";
 import type { Machine } from "../machine.js";
 
 /*
@@ -17,9 +18,9 @@ export interface Shapes {
   readonly mixed: ReadonlySet<Declaration>;
   /**
    * The variables that have one constant initial value, and keep its keys: each new value is an `EXCEPT`, or repeats
-   * them.
+   * them. Each has that value here.
    */
-  readonly tables: ReadonlySet<Declaration>;
+  readonly tables: ReadonlyMap<Declaration, Term>;
 }
 
 const FORMS_OF_SORTS: readonly (readonly string[])[] = [
@@ -51,7 +52,10 @@ export function shapesOf({ evaluator, behaviour, spec }: Machine): Shapes {
         : variableOf(value.expr) === variable || (keys !== undefined && keysOf(value, evaluator) === keys);
     return later.every((each) => each.variable !== variable || (each.value && isUpdate(each.value)));
   };
-  return { mixed: new Set(spec.variables.filter(isMixed)), tables: new Set(spec.variables.filter(isTable)) };
+  const tables = initial.flatMap(({ variable, value }) =>
+    value && isTable(variable) ? [[variable, value] as const] : [],
+  );
+  return { mixed: new Set(spec.variables.filter(isMixed)), tables: new Map(tables) };
 }
 
 /** Returns a text for the field names of a record, or for the values of a function's sets if they are constant. */
@@ -71,15 +75,19 @@ interface Assignment {
   readonly value: Term | undefined;
 }
 
-function assignmentsIn(roots: readonly Term[], level: Level, evaluator: Evaluator): readonly Assignment[] {
+export function assignmentsIn(roots: readonly Term[], level: Level, evaluator: Evaluator): readonly Assignment[] {
   const found: Assignment[] = [];
+  const { run } = evaluator.plainContext();
   const add = (variable: Declaration, given: Term, isSet: boolean): void => {
     const term = evaluator.resolve(given);
     if (is(term, "if") || is(term, "case")) for (const arm of armsOf(term.expr)) add(variable, part(term, arm), isSet);
     else if (isSet && is(term, "set")) for (const item of term.expr.items) add(variable, part(term, item), false);
     else found.push({ variable, value: isSet ? undefined : term });
   };
-  const visit = (term: Term): boolean => {
+  const visit = (term: Term, mayEnter: boolean): boolean => {
+    // A term that is not entered may assign anything. So may a recursion, which is entered only once.
+    const isOpaque = !mayEnter || (isRecursiveCall(term, run) && evaluator.level(term) >= level);
+    for (const variable of isOpaque ? evaluator.uses(term) : []) found.push({ variable, value: undefined });
     if (!is(term, "binary") || !["equal", "in"].includes(term.expr.operator)) return evaluator.level(term) >= level;
     const left = evaluator.resolve(part(term, term.expr.left));
     const isPrimed = is(left, "unary") && left.expr.operator === "prime";

@@ -4,6 +4,7 @@ import type { Declaration } from "../../core.js";
 import type { Machine } from "../machine.js";
 import { load, type State } from "../state.js";
 import { endingsOf, TlaSystem } from "../system.js";
+import { HiddenParts } from "./hidden-parts.js";
 import { HiddenReads } from "./hidden-reads.js";
 
 /** The interpreter takes these steps once more, after the search. */
@@ -21,7 +22,7 @@ export function mayWriteUnseen(machine: Machine, hidden: readonly Declaration[])
     ...spec.constraints.map(({ expr }) => evaluator.term(expr)),
   ];
   if (terms.some((term) => evaluator.hasEffect(term))) return true;
-  const reads = new HiddenReads(machine, hidden);
+  const reads = new HiddenReads(machine, HiddenParts.ofVariables(machine, hidden));
   const isWriter = instances.map(({ term }) => reads.writes(term));
   const constraints = machine.constraints();
   const isListed = spec.variables.map((each) => !hidden.includes(each));

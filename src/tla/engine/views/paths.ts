@@ -1,0 +1,43 @@
+import { resultOrFault } from "../../../engine/transition-system.js";
+import type { Declaration, Expr, Parameter } from "../../core.js";
+import { type Evaluator, is, part, type Term, variableOf } from "../../evaluate/index.js";
+import { type Heap, isStorable } from "../../values/index.js";
+import { ANY_KEY, type Key } from "./parts.js";
+
+/** A variable, or a part of it such as `log[n].term`. It may be primed. */
+export interface Path {
+  readonly variable: Declaration;
+  readonly keys: readonly Term[];
+}
+
+export function pathOf(given: Term, evaluator: Evaluator): Path | undefined {
+  const term = evaluator.resolve(given);
+  if (is(term, "unary") && term.expr.operator === "prime") return pathOf(part(term, term.expr.operand), evaluator);
+  if (!is(term, "apply")) {
+    const variable = variableOf(term.expr);
+    return variable && { variable, keys: [] };
+  }
+  const whole = pathOf(part(term, term.expr.function), evaluator);
+  return whole && { ...whole, keys: [...whole.keys, part(term, term.expr.key)] };
+}
+
+/** Returns the value of a constant term. Equal values have one id. */
+export function constantOf(term: Term, { evaluator, heap }: { evaluator: Evaluator; heap: Heap }): Key {
+  const value = evaluator.isFixed(term) ? resultOrFault(evaluator.value(term)) : undefined;
+  return typeof value === "number" && isStorable(heap, value) ? value : ANY_KEY;
+}
+
+/** Returns the term `whole[key]`, whose operands may have different scopes. */
+export function entryOf(whole: Term, key: Term): Term {
+  const { span } = whole.expr;
+  const [f, k]: [Parameter, Parameter] = [
+    { kind: "parameter", name: "f", arity: 0, span },
+    { kind: "parameter", name: "k", arity: 0, span },
+  ];
+  const use = (target: Parameter): Expr => ({ kind: "call", target, args: [], span });
+  const scope = whole.scope.with([
+    [f, { kind: "term", term: whole }],
+    [k, { kind: "term", term: key }],
+  ]);
+  return { expr: { kind: "apply", function: use(f), key: use(k), span }, scope };
+}
