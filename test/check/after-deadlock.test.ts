@@ -67,6 +67,7 @@ describe.each(["generated", "reference"] as const)("after a deadlock, with the %
       /^The system stops here, and all other claims hold\..*`done when informed == Node`/,
     );
     expect(report).toContain("Fails: deadlock. All other claims hold.");
+    expect(report).toContain(`depth 8 up to the deadlock, and ${result.countsAfterDeadlock?.states} states in all`);
     expect(report).not.toContain("--continue");
   });
 

@@ -1,3 +1,4 @@
+import { isGranted } from "../../check/outcome/grant-holds.js";
 import { hasFinder } from "../../check/outcome/trace.js";
 import { isRequested } from "../../engine/cut.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
@@ -62,6 +63,7 @@ export function formatBasis(result: CheckResult): string {
   const found = `${states}, ${pluralize(counts.steps, "step")}, depth ${groupDigits(counts.depth)}`;
   if (result.bounded?.isAlone) return formatLastSearch(result, found);
   const change = result.renumbering && formatVariant(result.renumbering);
-  const scope = change ?? " so far";
+  const past = result.claims.some(isGranted) ? result.countsAfterDeadlock : undefined;
+  const scope = change ?? (past ? ` up to the deadlock, and ${pluralize(past.states, "state")} in all` : " so far");
   return `${found}${result.exact ? "" : scope}, in ${formatDuration(result.seconds)}.`;
 }
