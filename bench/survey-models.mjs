@@ -1,5 +1,6 @@
 // One or more public models for each kind of run that users of TLC make. README.md names the commits.
 import { sources } from "./industrial-models.mjs";
+import { further, tuning } from "./system-models.mjs";
 
 /**
  * @typedef {object} Kind
@@ -28,6 +29,8 @@ const raft = (MessageLimit) => ({
   constraint: "FewMessages",
   constants: { MessageLimit },
 });
+
+const long = (models) => Object.fromEntries(Object.entries(models).map(([name, model]) => [`${name} long`, model]));
 
 const kinds = {
   liveness: {
@@ -92,6 +95,8 @@ const kinds = {
     "MultiPaxos coverage": { ...smallMultiPaxos, hasCoverage: true },
     "btree coverage": { ...btree, hasCoverage: true },
   },
+  "for tuning": long(tuning),
+  "never profiled": long(further),
 };
 
 /** @type {readonly Row[]} */

@@ -16,27 +16,28 @@ const USAGE = `usage: node bench/survey.mjs FOLDER [options]      FOLDER holds t
   --only TEXT      rows with this in their name or kind; may be repeated
   --way NAME       only tlc, check or library; may be repeated
   --runs N         the number of rounds (default: 5)
-  --against CLONE  also \`everystep tlc\` of another built clone
+  --against CLONE  also \`everystep tlc\` of another built clone, and the ratio of their peaks of memory
   --tlc CLASSPATH  also TLC, which needs the community modules
-  --cap N          end TLC at N times the processor time of \`everystep tlc\``;
+  --peer COMMAND   in place of TLC, another checker that takes its flags, as in 'manyan -jit'
+  --cap N          end that checker at N times the processor time of \`everystep tlc\``;
 
 const root = fileURLToPath(new URL("../", import.meta.url));
-const [OURS, OTHER, TLC] = ["`tlc`", "other build", "TLC"];
+const [OURS, OTHER, TLC] = ["`tlc`", "other build", process.argv.includes("--peer") ? "peer" : "TLC"];
 
 /** Each returns the arguments of Node, or undefined if it has no such run. */
 const WAYS = {
   tlc: (row, build = root) => [builtCommand(build), "tlc", ...flagsOfTlc(row)],
-  check: ({ module, walks, hasCoverage, env = {} }) => {
+  check: ({ module, walks, hasCoverage, env = {}, options = [] }) => {
     const command = walks === undefined ? ["check"] : ["simulate", "--seed", "1", "--runs", String(walks)];
     const variables = Object.keys(env).flatMap((name) => ["--env", name]);
     const args = [builtCommand(root), ...command, `${module}.tla`, "--workers", "1", "--format", "json", ...variables];
-    return hasCoverage ? undefined : args;
+    return hasCoverage ? undefined : [...args, ...options];
   },
-  library: ({ module, walks, hasCoverage, env = {} }) => {
+  library: ({ module, walks, hasCoverage, env = {}, options }) => {
     const program = `import { checkFile } from ${JSON.stringify(pathToFileURL(join(root, "dist/node/index.js")))};
       const { result } = await checkFile("${module}.tla", ${JSON.stringify({ workers: 1, env: Object.keys(env) })});
       console.log(JSON.stringify({ counts: result.counts }));`;
-    return hasCoverage || walks !== undefined ? undefined : ["--input-type=module", "--eval", program];
+    return hasCoverage || walks !== undefined || options ? undefined : ["--input-type=module", "--eval", program];
   },
 };
 
@@ -57,7 +58,7 @@ function readRun({ stdout, stderr, status, ...used }, { walks }) {
 }
 
 /** Returns the outcomes by their names, and whether the cap has ended TLC. */
-async function measure(row, cwd, { way: ways, runs, against, tlc, cap }) {
+async function measure(row, cwd, { way: ways, runs, against, tlc, peer, cap }) {
   const env = { ...process.env, ...row.env };
   let [limit, isCapped] = [Infinity, false];
   const onNode = (name, args) => ({
@@ -69,9 +70,10 @@ async function measure(row, cwd, { way: ways, runs, against, tlc, cap }) {
     },
   });
   const runTlc = async () => {
-    const jar = tlc.split(delimiter).map((entry) => resolve(entry));
-    const args = [...tlcArguments({ jar: jar.join(delimiter) }, cwd), "-cleanup", ...flagsOfTlc(row)];
-    const run = await measured("java", args, { cwd, env, isKilled: (_, processor) => processor > limit });
+    const jar = tlc?.split(delimiter).map((entry) => resolve(entry));
+    const [program, ...first] = peer?.split(" ") ?? ["java", ...tlcArguments({ jar: jar.join(delimiter) }, cwd)];
+    const args = [...first, "-cleanup", ...flagsOfTlc(row)];
+    const run = await measured(program, args, { cwd, env, isKilled: (_, processor) => processor > limit });
     const isKilled = run.status === null && run.processor > limit;
     isCapped ||= isKilled;
     return isKilled ? { ...run, counts: {} } : readRun(run, row);
@@ -79,7 +81,7 @@ async function measure(row, cwd, { way: ways, runs, against, tlc, cap }) {
   const contenders = [
     ...ways.flatMap((way) => (WAYS[way](row) ? onNode(nameOf(way), WAYS[way](row)) : [])),
     ...(against === undefined ? [] : [onNode(OTHER, WAYS.tlc(row, resolve(against)))]),
-    ...(tlc === undefined ? [] : [{ name: TLC, run: runTlc }]),
+    ...((tlc ?? peer) === undefined ? [] : [{ name: TLC, run: runTlc }]),
   ];
   const outcomes = await inTurns(row, contenders, Number(runs), (text) => process.stderr.write(`${text}\n`));
   return { row, isCapped, outcomes: Object.fromEntries(outcomes.map((outcome) => [outcome.name, outcome])) };
@@ -87,17 +89,19 @@ async function measure(row, cwd, { way: ways, runs, against, tlc, cap }) {
 
 const nameOf = (way) => (way === "library" ? way : `\`${way}\``);
 
-function tableOf(results, { way: ways, against, tlc }) {
-  const others = [...(against === undefined ? [] : [OTHER]), ...(tlc === undefined ? [] : [TLC])];
+function tableOf(results, { way: ways, against, tlc, peer }) {
+  const others = [...(against === undefined ? [] : [OTHER]), ...((tlc ?? peer) === undefined ? [] : [TLC])];
   const names = [...ways.map(nameOf), ...others];
   const ratioOf = ({ outcomes }, name) => outcomes[name].processor / outcomes[OURS]?.processor;
   const lines = results.map((result) => {
     const { row, outcomes, isCapped } = result;
     const cell = (name, number) => (number > 0 ? `${name === TLC && isCapped ? "> " : ""}${number.toFixed(1)}` : "");
     const times = names.map((name) => outcomes[name]?.skipped ?? cell(name, outcomes[name]?.processor));
-    return [row.name, row.kind, ...times, ...others.map((name) => cell(name, ratioOf(result, name)))];
+    const memory = against === undefined ? [] : [(outcomes[OTHER].memory / outcomes[OURS]?.memory).toFixed(2)];
+    return [row.name, row.kind, ...times, ...others.map((name) => cell(name, ratioOf(result, name))), ...memory];
   });
   const head = ["processor seconds of", "kind", ...names, ...others.map((name) => `${name} / ${OURS}`)];
+  if (against !== undefined) head.push(`memory of ${OTHER} / ${OURS}`);
   const ratios = against === undefined ? [] : results.map((result) => ratioOf(result, OTHER)).filter(Number.isFinite);
   const mean = `The other build takes ${geometricMean(ratios).toFixed(2)} times as long, in the geometric mean.`;
   return [markdown(head, lines, 2), ...(ratios.length > 1 ? [mean] : [])].join("\n\n");
@@ -116,6 +120,7 @@ function readArguments() {
     runs: { ...text, default: "5" },
     against: text,
     tlc: text,
+    peer: text,
     cap: { ...text, default: "Infinity" },
   };
   try {
