@@ -64,6 +64,9 @@ test.each([
   ["seen[1]", LEARN, "seen"],
   [String.raw`[k \in DOMAIN seen |-> seen[k].term]`, "seen' = Append(seen, [term |-> box.n, at |-> 0])", "box"],
   ["node[1]", "box' = [node EXCEPT ![2] = 1 \\div @[1].at]", "node[2]"],
+  [MASKED, "box' \\in {[box EXCEPT !.cause = [b |-> 0]], [box EXCEPT !.cause.b = 1 \\div box.n]}", "box.cause"],
+  ["box.n", "box' \\in {[n |-> 0], [box EXCEPT !.cause = 1 \\div box.n]}", "box"],
+  ["box", "seen' = [box EXCEPT !.n = Len(seen), !.n = 1 \\div @]", "seen"],
 ])("the view %s is not exact for %s", (view, step, hidden) => {
   expect(gapsOf(view, step)).toMatchObject([{ reason: expect.stringContaining(`hides \`${hidden}\`,`) }]);
 });
@@ -73,6 +76,16 @@ test.each([
   ["a guard", "Terms(k) == IF k = 3 THEN 0 ELSE node[k].term + Terms(k + 1)", "Terms(1) = 0", "TRUE"],
 ])("a recursion in %s may read other entries than its first call", (_, definition, step, claim) => {
   expect(gapsOf("node[1]", step, claim, `RECURSIVE Terms(_) ${definition}`)).toHaveLength(1);
+});
+
+test("a recursion through `ENABLED` counts as a read", () => {
+  const deep = "RECURSIVE Deep(_) Deep(k) == IF k = 0 THEN TRUE ELSE ENABLED (seen' = 0 /\\ Deep(k - 1))";
+  expect(gapsOf("box", "TRUE", "Deep(2)", deep)).toHaveLength(1);
+});
+
+test("a key that takes much work is not evaluated", () => {
+  const claim = String.raw`node[1].at = 1 => node[CHOOSE n \in 1..2000000000 : n * 0 = 1].at = 0`;
+  expect(gapsOf("node[1]", "TRUE", claim)).toHaveLength(1);
 });
 
 test("a recursive action may add a key", () => {

@@ -68,6 +68,8 @@ export class HiddenReads {
   readonly #shapes: Shapes;
   /** Each `f[k]` in the `e` of an `[f EXCEPT ![k] = e]`. Like `@`, it is evaluated only if it exists. */
   readonly #oldEntries = new Set<Expr>();
+  /** Each `ENABLED` that is being visited. A recursion through one would have no end. */
+  readonly #enabled = new Set<Expr>();
   /** `Init` and `Next`, until their filters are visited. */
   readonly #formulas: Term[];
   #terms = 0;
@@ -85,7 +87,10 @@ export class HiddenReads {
     this.#evaluator.traverse(root, (term, mayEnter) => {
       if (this.first !== undefined || !this.#hiddenIn(term)) return false;
       if (is(term, "unary") && term.expr.operator === "enabled") {
+        if (this.#enabled.has(term.expr)) this.#report(term, "may be read here");
+        this.#enabled.add(term.expr);
         this.visitAction(part(term, term.expr.operand));
+        this.#enabled.delete(term.expr);
         return false;
       }
       const path = is(term, "apply") ? pathOf(term, this.#evaluator) : undefined;
@@ -212,13 +217,15 @@ export class HiddenReads {
   }
 
   #visitStoredUpdates(term: TermOf<"except">, place: Term): void {
+    const keptOf = (each: Term): Part => this.#hidden.leastAt(present(pathOf(each, this.#evaluator)));
     this.#visitStored(part(term, term.expr.function), place);
     for (const { path, old, value } of term.expr.updates) {
       let [entry, mayLackKey] = [place, false];
       for (const key of path) {
         this.visit(part(term, key));
-        mayLackKey ||= !this.#hasKnownKey(entry, part(term, key));
-        entry = entryOf(entry, part(term, key));
+        const whole = entry;
+        entry = entryOf(whole, part(term, key));
+        mayLackKey ||= !this.#isTable(whole) && !hasDomain(keptOf(whole)) && keptOf(entry) === "none";
         this.#oldEntries.add(entry.expr);
       }
       const stored = { expr: value, scope: term.scope.with([[old, { kind: "term", term: entry }]]) };
@@ -228,19 +235,14 @@ export class HiddenReads {
     }
   }
 
-  /** True for a field, and for a key whose existence does not depend on hidden values. */
-  #hasKnownKey(whole: Term, key: Term): boolean {
-    const path = pathOf(whole, this.#evaluator);
-    return path !== undefined && (is(this.#evaluator.resolve(key), "string") || hasDomain(this.#hidden.leastAt(path)));
-  }
-
   /** Returns the keys of a path like `node[n].at`, if the view keeps a part of `node[n]`. */
   #keysToHiddenPart(term: Term): readonly Term[] | undefined {
     if (!is(term, "apply")) return undefined;
     const [whole, key] = [part(term, term.expr.function), part(term, term.expr.key)];
     const path = pathOf(whole, this.#evaluator);
-    const isAtBorder = path !== undefined && typeof this.#hidden.leastAt(path) === "object";
-    return isAtBorder && this.#hasKnownKey(whole, key) ? [...path.keys, key] : undefined;
+    const kept = path && this.#hidden.leastAt(path);
+    if (path === undefined || typeof kept !== "object") return undefined;
+    return is(this.#evaluator.resolve(key), "string") || hasDomain(kept) ? [...path.keys, key] : undefined;
   }
 
   #write(variable: Declaration, { expr }: Term, assigned: Assigned): void {
@@ -349,18 +351,19 @@ export class HiddenReads {
   #visitUpdates(term: TermOf<"except">, condition: Term | undefined): void {
     const whole = part(term, term.expr.function);
     this.#visitNewValue(whole, condition);
+    // `@` is as hidden as the function or an earlier entry. The tuple keeps `@[k]` from counting as an entry of either.
+    let old = tupleOf(whole);
     for (const update of term.expr.updates) {
       for (const key of update.path) {
         this.visit(part(term, key), MAY_FAIL);
         this.#visitNewValue(part(term, key), condition);
       }
       for (const entry of oldEntriesOf(update, term.expr)) this.#oldEntries.add(entry);
-      // `@` is as hidden as the function. The tuple keeps `@[k]` from counting as an entry of that function.
-      const old = part(term, { kind: "tuple", items: [whole.expr], span: whole.expr.span });
-      const scope = term.scope.with([[update.old, { kind: "term", term: old }]]);
+      const stored = { expr: update.value, scope: term.scope.with([[update.old, { kind: "term", term: old }]]) };
       // The new entry is evaluated only if its key exists.
       const hasFixedKey = this.#isTable(whole) && update.path.slice(1).every(({ kind }) => kind === "string");
-      this.#visitNewValue({ expr: update.value, scope }, condition ?? (hasFixedKey ? undefined : term));
+      this.#visitNewValue(stored, condition ?? (hasFixedKey ? undefined : term));
+      if (!this.#hiddenIn(old) && this.#hiddenIn(stored)) old = tupleOf(stored);
     }
   }
 
@@ -382,6 +385,10 @@ export class HiddenReads {
     const hidden = this.#hiddenIn(term);
     if (hidden !== undefined) this.first ??= { ...hidden, span, use };
   }
+}
+
+function tupleOf(item: Term): Term {
+  return part(item, { kind: "tuple", items: [item.expr], span: item.expr.span });
 }
 
 function testedSetsOf(term: Term): readonly Term[] {

@@ -1,8 +1,12 @@
+import { OutOfWork, withinUnits } from "../../../base/meter.js";
+import { unlessThrown } from "../../../base/unless-thrown.js";
 import { resultOrFault } from "../../../engine/transition-system.js";
 import type { Declaration, Expr, Parameter } from "../../core.js";
 import { type Evaluator, is, part, type Term, variableOf } from "../../evaluate/index.js";
-import { type Heap, isStorable } from "../../values/index.js";
+import { type Heap, isStorable, type Value } from "../../values/index.js";
 import { ANY_KEY, type Key } from "./parts.js";
+
+const MAX_UNITS = 1 << 12;
 
 /** A variable, or a part of it such as `log[n].term`. It may be primed. */
 export interface Path {
@@ -23,8 +27,15 @@ export function pathOf(given: Term, evaluator: Evaluator): Path | undefined {
 
 /** Returns the value of a constant term. Equal values have one id. */
 export function constantOf(term: Term, { evaluator, heap }: { evaluator: Evaluator; heap: Heap }): Key {
-  const value = evaluator.isFixed(term) ? resultOrFault(evaluator.value(term)) : undefined;
-  return typeof value === "number" && isStorable(heap, value) ? value : ANY_KEY;
+  const value = cheapValueOf(term, evaluator);
+  return value !== undefined && isStorable(heap, value) ? value : ANY_KEY;
+}
+
+/** Returns undefined for a term that is not constant, fails or takes much work. The search may never evaluate it. */
+export function cheapValueOf(term: Term, evaluator: Evaluator): Value | undefined {
+  if (!evaluator.isFixed(term)) return undefined;
+  const value = unlessThrown([OutOfWork], () => withinUnits(MAX_UNITS, () => resultOrFault(evaluator.value(term))));
+  return typeof value === "number" ? value : undefined;
 }
 
 /** Returns the term `whole[key]`, whose operands may have different scopes. */

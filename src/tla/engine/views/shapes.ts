@@ -1,9 +1,9 @@
-import { resultOrFault } from "../../../engine/transition-system.js";
 import type { Declaration } from "../../core.js";
 import { armsOf, type Evaluator, is, Level, part, type Term, variableOf } from "../../evaluate/index.js";
 import { operatorOf } from "../../evaluate/membership/origins.js";
 import { isRecursiveCall } from "../../evaluate/unfold.js";
 import type { Machine } from "../machine.js";
+import { cheapValueOf } from "./paths.js";
 
 /*
  * Helps hidden-reads.ts to decide whether a variable that a `VIEW` hides can make its own update fail. `h' = h + 1` can
@@ -63,7 +63,7 @@ function keysOf(term: Term, evaluator: Evaluator): string | undefined {
   if (is(term, "record")) return JSON.stringify(term.expr.fields.map(({ name }) => name).sort());
   if (!is(term, "function")) return undefined;
   const sets = term.expr.binders.flatMap(({ names, isTuple, set }) => {
-    const value = set && evaluator.isFixed(part(term, set)) && resultOrFault(evaluator.value(part(term, set)));
+    const value = set && cheapValueOf(part(term, set), evaluator);
     return isTuple ? [value] : names.map(() => value);
   });
   return sets.every((each) => typeof each === "number") ? JSON.stringify(sets) : undefined;
