@@ -39,6 +39,11 @@ export function profileImages(machine: Machine): void {
   if (machine instanceof CheckedMachine) machine.costs.isProfiled = true;
 }
 
+/** Tells a machine that it sees only samples of a compiled search. They then show what costs that search its speed. */
+export function sampleImages(machine: Machine): void {
+  if (machine instanceof CheckedMachine) machine.costs.isSampled = true;
+}
+
 class CheckedMachine extends Machine {
   readonly costs = new ImageCosts(this);
   readonly #orbits: Orbits;

@@ -4,6 +4,8 @@ import { specsWithEvents } from "./orbits.js";
 
 /** Less work on images, in expanded states, takes no noticeable time. */
 const MIN_WORK = 20_000;
+/** A sample stands for at least this many states. */
+const STATES_OF_SAMPLE = 64;
 const MAX_QUOTED = 60;
 
 /** Reports the actions and claims whose evaluation in the images of states costs more than half of the search. */
@@ -12,6 +14,7 @@ export class ImageCosts {
   expanded = 0;
   /** True to report each at its first cost. */
   isProfiled = false;
+  isSampled = false;
   readonly #machine: Machine;
   /** By name. A kept result repeats an event without its cause. */
   readonly #causes = new Map<string, Span>();
@@ -29,7 +32,7 @@ export class ImageCosts {
     if (cause !== undefined) this.#causes.set(name, cause);
     this.#latest = cause ?? this.#latest;
     this.#work += work;
-    const isCostly = this.#work > Math.max(MIN_WORK, this.expanded / 2);
+    const isCostly = this.#work > Math.max(MIN_WORK / (this.isSampled ? STATES_OF_SAMPLE : 1), this.expanded / 2);
     if (!(isCostly || this.isProfiled) || this.#reported.has(name)) return;
     this.#reported.add(name);
     const { spec, effects } = this.#machine;
