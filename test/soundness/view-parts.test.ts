@@ -32,6 +32,9 @@ test.each([
   [TERMS, "node' = [node EXCEPT ![i] = [@ EXCEPT !.term = node[3 - i].term, !.at = 1]]"],
   [TERMS, String.raw`node' = [j \in N |-> IF j = i THEN [term |-> 1, at |-> node[j].at] ELSE node[j]]`],
   [String.raw`[i \in DOMAIN node |-> [node[i] EXCEPT !.at = 0]]`, "LET own == node[i] IN own.term = 0"],
+  [TERMS, "node' = [node EXCEPT ![i].at = node[i].term + 4 \\div i]"],
+  [TERMS, "node' \\in {[node EXCEPT ![i].at = node[i].term], [node EXCEPT ![i] = [term |-> 0, at |-> 0]]}"],
+  ["box", "node' = [node EXCEPT ![i].at = @ + 4 \\div (i + box.n)]"],
   [PAIRS, LEARN, "seen # <<1, 2>>"],
   [String.raw`[k \in DOMAIN seen |-> <<seen[k]>>]`, LEARN],
   [
@@ -66,6 +69,10 @@ test.each([
   ["node[1]", "box' = [node EXCEPT ![2] = 1 \\div @[1].at]", "node[2]"],
   [MASKED, "box' \\in {[box EXCEPT !.cause = [b |-> 0]], [box EXCEPT !.cause.b = 1 \\div box.n]}", "box.cause"],
   ["box.n", "box' \\in {[n |-> 0], [box EXCEPT !.cause = 1 \\div box.n]}", "box"],
+  ["box", "node' \\in {[node EXCEPT ![1] = [b |-> 0]], [node EXCEPT ![1].b = 1 \\div box.n]}", "node"],
+  ["box", "seen' = [box EXCEPT !.n = seen, !.n.b = 1 \\div box.n]", "seen"],
+  ["box", "seen' \\in {<< <<0>> >>, [seen EXCEPT ![1][1 \\div box.n] = 0]}", "seen"],
+  ["box.n", "box' \\in {[box EXCEPT !.cause = <<0>>], [box EXCEPT !.cause[1][1 \\div box.n] = 0]}", "box.cause"],
   ["box", "seen' = [box EXCEPT !.n = Len(seen), !.n = 1 \\div @]", "seen"],
 ])("the view %s is not exact for %s", (view, step, hidden) => {
   expect(gapsOf(view, step)).toMatchObject([{ reason: expect.stringContaining(`hides \`${hidden}\`,`) }]);

@@ -22,7 +22,7 @@ import { operatorOf } from "../../evaluate/membership/origins.js";
 import type { Machine } from "../machine.js";
 import type { HiddenParts, HiddenUse } from "./hidden-parts.js";
 import { hasDomain, includes, type Part } from "./parts.js";
-import { entryOf, pathOf } from "./paths.js";
+import { entryOf, type Path, pathOf } from "./paths.js";
 import { type Shapes, shapesOf } from "./shapes.js";
 
 /*
@@ -217,22 +217,41 @@ export class HiddenReads {
   }
 
   #visitStoredUpdates(term: TermOf<"except">, place: Term): void {
-    const keptOf = (each: Term): Part => this.#hidden.leastAt(present(pathOf(each, this.#evaluator)));
     this.#visitStored(part(term, term.expr.function), place);
     for (const { path, old, value } of term.expr.updates) {
-      let [entry, mayLackKey] = [place, false];
+      let entry = place;
+      const doubtful: Expr[] = [];
       for (const key of path) {
         this.visit(part(term, key));
-        const whole = entry;
-        entry = entryOf(whole, part(term, key));
-        mayLackKey ||= !this.#isTable(whole) && !hasDomain(keptOf(whole)) && keptOf(entry) === "none";
+        if (doubtful.length > 0) this.#visitPartial(part(term, key), place);
+        entry = entryOf(entry, part(term, key));
         this.#oldEntries.add(entry.expr);
+        if (this.#mayLack(present(pathOf(entry, this.#evaluator)))) doubtful.push(key);
       }
       const stored = { expr: value, scope: term.scope.with([[old, { kind: "term", term: entry }]]) };
       this.#visitStored(stored, entry);
       // The new entry is evaluated only if its key exists.
-      if (mayLackKey) this.#visitNewValue(stored, place);
+      if (!doubtful.every(isField)) this.#visitNewValue(stored, place);
+      else if (doubtful.length > 0) this.#visitPartial(stored, place);
     }
+  }
+
+  /** True if hidden values may decide whether the last key of a path exists. */
+  #mayLack(path: Path): boolean {
+    const { variable, keys } = path;
+    if (keys.length <= (this.#shapes.tables.get(variable)?.depth ?? 0)) return false;
+    const ofWhole = this.#hidden.leastAt({ variable, keys: keys.slice(0, -1) });
+    return !hasDomain(ofWhole) && this.#hidden.leastAt(path) === "none";
+  }
+
+  /** Reports a partial operator in a term that is evaluated for only some values of `cause`. `f[k]` is none. */
+  #visitPartial(root: Term, cause: Term): void {
+    const failing = this.#hiddenIn(cause) && this.#find(root, (term) => this.#isPartial(term, cause));
+    if (failing) this.#report(cause, MAY_FAIL, failing.expr.span);
+  }
+
+  #isPartial(term: Term, condition: Term): boolean {
+    return PARTIAL.includes(operatorOf(term.expr)) && !this.#isTotal(term, condition);
   }
 
   /** Returns the keys of a path like `node[n].at`, if the view keeps a part of `node[n]`. */
@@ -279,13 +298,13 @@ export class HiddenReads {
   #isEntryOfTable(term: Term): boolean {
     if (!is(term, "apply")) return false;
     const key = this.#evaluator.resolve(part(term, term.expr.key));
-    return this.#isTable(part(term, term.expr.function)) && (key.expr.kind === "string" || isParameter(key.expr));
+    return this.#fixedDepthOf(part(term, term.expr.function)) > 0 && (isField(key.expr) || isParameter(key.expr));
   }
 
   /** Any other name may lead to `@`, which stands for an entry. That need not keep its keys. */
-  #isTable(term: Term): boolean {
+  #fixedDepthOf(term: Term): number {
     const variable = variableOf(term.expr) && variableOf(this.#evaluator.resolve(term).expr);
-    return variable !== undefined && this.#shapes.tables.has(variable);
+    return (variable && this.#shapes.tables.get(variable)?.depth) ?? 0;
   }
 
   #visitOperation(term: Term, condition: Term | undefined): void {
@@ -317,9 +336,7 @@ export class HiddenReads {
     const { names } = filter.expr.binder;
     const isElement = ({ expr }: Term) => expr.kind === "call" && names.some((name) => name === expr.target);
     const failing = this.#find(present(childTermsOf(filter).at(-1)), (term) =>
-      is(term, "apply")
-        ? this.#find(part(term, term.expr.key), isElement) !== undefined
-        : PARTIAL.includes(operatorOf(term.expr)) && !this.#isTotal(term, test),
+      is(term, "apply") ? this.#find(part(term, term.expr.key), isElement) !== undefined : this.#isPartial(term, test),
     );
     if (failing !== undefined) this.#report(test, MAY_FAIL, failing.expr.span);
   }
@@ -353,17 +370,21 @@ export class HiddenReads {
     this.#visitNewValue(whole, condition);
     // `@` is as hidden as the function or an earlier entry. The tuple keeps `@[k]` from counting as an entry of either.
     let old = tupleOf(whole);
+    let depth = this.#fixedDepthOf(whole);
     for (const update of term.expr.updates) {
-      for (const key of update.path) {
+      // Each further key, and the new entry, are evaluated only if the keys before them exist.
+      for (const [at, key] of update.path.entries()) {
         this.visit(part(term, key), MAY_FAIL);
         this.#visitNewValue(part(term, key), condition);
+        if (at > depth) this.#visitPartial(part(term, key), old);
       }
       for (const entry of oldEntriesOf(update, term.expr)) this.#oldEntries.add(entry);
       const stored = { expr: update.value, scope: term.scope.with([[update.old, { kind: "term", term: old }]]) };
-      // The new entry is evaluated only if its key exists.
-      const hasFixedKey = this.#isTable(whole) && update.path.slice(1).every(({ kind }) => kind === "string");
-      this.#visitNewValue(stored, condition ?? (hasFixedKey ? undefined : term));
+      const doubtful = update.path.slice(depth);
+      this.#visitNewValue(stored, condition ?? (depth > 0 && doubtful.every(isField) ? undefined : term));
+      if (doubtful.length > 0) this.#visitPartial(stored, old);
       if (!this.#hiddenIn(old) && this.#hiddenIn(stored)) old = tupleOf(stored);
+      depth = Math.min(depth, update.path.length);
     }
   }
 
@@ -400,6 +421,10 @@ function testedSetsOf(term: Term): readonly Term[] {
 /** For a resolved term: true for a variable or a bound name. */
 function isNameOfValue(expr: Expr): boolean {
   return expr.kind === "call" && (expr.target.kind === "variable" || expr.target.kind === "parameter");
+}
+
+function isField({ kind }: Expr): boolean {
+  return kind === "string";
 }
 
 function isParameter(expr: Expr): boolean {

@@ -32,7 +32,7 @@ export function keptParts(machine: Machine, view: Named): ReadonlyMap<Declaratio
   const { tables } = shapesOf(machine);
   return new Map(
     machine.spec.variables.map((variable) => {
-      const [kept, initial] = [reader.kept.get(variable) ?? "none", tables.get(variable)];
+      const [kept, initial] = [reader.kept.get(variable) ?? "none", tables.get(variable)?.initial];
       return [variable, initial === undefined ? kept : withDomain(kept, constantOf(initial, machine), machine)];
     }),
   );

@@ -18,9 +18,15 @@ export interface Shapes {
   readonly mixed: ReadonlySet<Declaration>;
   /**
    * The variables that have one constant initial value, and keep its keys: each new value is an `EXCEPT`, or repeats
-   * them. Each has that value here.
+   * them.
    */
-  readonly tables: ReadonlyMap<Declaration, Term>;
+  readonly tables: ReadonlyMap<Declaration, Table>;
+}
+
+interface Table {
+  readonly initial: Term;
+  /** The levels that keep their keys: 2 if each update is like `![p].count = e`. */
+  readonly depth: number;
 }
 
 const FORMS_OF_SORTS: readonly (readonly string[])[] = [
@@ -42,19 +48,23 @@ export function shapesOf({ evaluator, behaviour, spec }: Machine): Shapes {
     const known = forms.filter((form) => FORMS_OF_SORTS.some((sort) => sort.includes(form)));
     return !FORMS_OF_SORTS.some((sort) => known.every((form) => sort.includes(form)));
   };
-  const isTable = (variable: Declaration): boolean => {
+  const fixedDepthOf = (variable: Declaration): number => {
     const [first, second] = initial.filter((each) => each.variable === variable);
-    if (first?.value === undefined || second !== undefined || !evaluator.isFixed(first.value)) return false;
+    if (first?.value === undefined || second !== undefined || !evaluator.isFixed(first.value)) return 0;
     const keys = keysOf(first.value, evaluator);
-    const isUpdate = (value: Term): boolean =>
-      is(value, "except")
-        ? isUpdate(evaluator.resolve(part(value, value.expr.function)))
-        : variableOf(value.expr) === variable || (keys !== undefined && keysOf(value, evaluator) === keys);
-    return later.every((each) => each.variable !== variable || (each.value && isUpdate(each.value)));
+    const depthOf = (value: Term): number => {
+      if (variableOf(value.expr) === variable) return Number.POSITIVE_INFINITY;
+      if (!is(value, "except")) return keys !== undefined && keysOf(value, evaluator) === keys ? 1 : 0;
+      const ofWhole = depthOf(evaluator.resolve(part(value, value.expr.function)));
+      return Math.min(ofWhole, ...value.expr.updates.map(({ path }) => path.length));
+    };
+    const own = later.filter((each) => each.variable === variable);
+    return own.reduce((least, { value }) => Math.min(least, value ? depthOf(value) : 0), Number.POSITIVE_INFINITY);
   };
-  const tables = initial.flatMap(({ variable, value }) =>
-    value && isTable(variable) ? [[variable, value] as const] : [],
-  );
+  const tables = initial.flatMap(({ variable, value }) => {
+    const depth = fixedDepthOf(variable);
+    return value && depth > 0 ? [[variable, { initial: value, depth }] as const] : [];
+  });
   return { mixed: new Set(spec.variables.filter(isMixed)), tables: new Map(tables) };
 }
 
