@@ -9,7 +9,7 @@ import { assignmentsIn } from "./shapes.js";
 
 const GROWING: readonly string[] = ["+", "Append", "\\o"];
 
-/** True if some step appends or adds to a hidden part, and nothing compares it with a limit. Only advice rests on it. */
+/** True if a step appends or adds to a hidden part, and nothing compares it with a limit. Only advice rests on it. */
 export function mayGrowForEver({ variable, name }: HiddenUse, { evaluator, behaviour, spec }: Machine): boolean {
   const field = /\.(\w+)$/.exec(name)?.[1];
   const termsIn = (roots: readonly Term[]): readonly Term[] => {
