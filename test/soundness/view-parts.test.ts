@@ -73,6 +73,8 @@ test.each([
   ["box", "seen' = [box EXCEPT !.n = seen, !.n.b = 1 \\div box.n]", "seen"],
   ["box", "seen' \\in {<< <<0>> >>, [seen EXCEPT ![1][1 \\div box.n] = 0]}", "seen"],
   ["box.n", "box' \\in {[box EXCEPT !.cause = <<0>>], [box EXCEPT !.cause[1][1 \\div box.n] = 0]}", "box.cause"],
+  ["box.n", "box' \\in {[box EXCEPT !.cause = [b |-> 0]], [box EXCEPT !.cause.b = 2 ^ box.n]}", "box.cause"],
+  ["box.n", "ENABLED (box' = [box EXCEPT !.cause = seen, !.cause.b = 1 \\div box.n]) /\\ box' = box", "box.cause"],
   ["box", "seen' = [box EXCEPT !.n = Len(seen), !.n = 1 \\div @]", "seen"],
 ])("the view %s is not exact for %s", (view, step, hidden) => {
   expect(gapsOf(view, step)).toMatchObject([{ reason: expect.stringContaining(`hides \`${hidden}\`,`) }]);

@@ -217,41 +217,45 @@ export class HiddenReads {
   }
 
   #visitStoredUpdates(term: TermOf<"except">, place: Term): void {
-    this.#visitStored(part(term, term.expr.function), place);
+    const whole = part(term, term.expr.function);
+    const from = pathOf(whole, this.#evaluator);
+    let depth = from === undefined ? 0 : (this.#shapes.tables.get(from.variable)?.depth ?? 0) - from.keys.length;
+    this.#visitStored(whole, place);
     for (const { path, old, value } of term.expr.updates) {
       let entry = place;
       const doubtful: Expr[] = [];
-      for (const key of path) {
+      for (const [at, key] of path.entries()) {
         this.visit(part(term, key));
         if (doubtful.length > 0) this.#visitPartial(part(term, key), place);
         entry = entryOf(entry, part(term, key));
         this.#oldEntries.add(entry.expr);
-        if (this.#mayLack(present(pathOf(entry, this.#evaluator)))) doubtful.push(key);
+        if (at >= depth && this.#mayLack(present(pathOf(entry, this.#evaluator)))) doubtful.push(key);
       }
       const stored = { expr: value, scope: term.scope.with([[old, { kind: "term", term: entry }]]) };
       this.#visitStored(stored, entry);
       // The new entry is evaluated only if its key exists.
       if (!doubtful.every(isField)) this.#visitNewValue(stored, place);
       else if (doubtful.length > 0) this.#visitPartial(stored, place);
+      depth = Math.min(depth, path.length);
     }
   }
 
   /** True if hidden values may decide whether the last key of a path exists. */
   #mayLack(path: Path): boolean {
     const { variable, keys } = path;
-    if (keys.length <= (this.#shapes.tables.get(variable)?.depth ?? 0)) return false;
     const ofWhole = this.#hidden.leastAt({ variable, keys: keys.slice(0, -1) });
     return !hasDomain(ofWhole) && this.#hidden.leastAt(path) === "none";
   }
 
-  /** Reports a partial operator in a term that is evaluated for only some values of `cause`. `f[k]` is none. */
+  /** Reports what may fail in a term that is evaluated for only some values of `cause`. A field counts as present. */
   #visitPartial(root: Term, cause: Term): void {
-    const failing = this.#hiddenIn(cause) && this.#find(root, (term) => this.#isPartial(term, cause));
+    const isSafe = (term: Term): boolean => {
+      if (is(term, "apply"))
+        return isField(term.expr.key) || this.#oldEntries.has(term.expr) || this.#isEntryOfTable(term);
+      return is(term, "call") || is(term, "except") || !!this.#evaluator.unfold(term) || this.#isTotal(term, cause);
+    };
+    const failing = this.#hiddenIn(cause) && this.#find(root, (term) => !isSafe(term));
     if (failing) this.#report(cause, MAY_FAIL, failing.expr.span);
-  }
-
-  #isPartial(term: Term, condition: Term): boolean {
-    return PARTIAL.includes(operatorOf(term.expr)) && !this.#isTotal(term, condition);
   }
 
   /** Returns the keys of a path like `node[n].at`, if the view keeps a part of `node[n]`. */
@@ -336,7 +340,9 @@ export class HiddenReads {
     const { names } = filter.expr.binder;
     const isElement = ({ expr }: Term) => expr.kind === "call" && names.some((name) => name === expr.target);
     const failing = this.#find(present(childTermsOf(filter).at(-1)), (term) =>
-      is(term, "apply") ? this.#find(part(term, term.expr.key), isElement) !== undefined : this.#isPartial(term, test),
+      is(term, "apply")
+        ? this.#find(part(term, term.expr.key), isElement) !== undefined
+        : PARTIAL.includes(operatorOf(term.expr)) && !this.#isTotal(term, test),
     );
     if (failing !== undefined) this.#report(test, MAY_FAIL, failing.expr.span);
   }
