@@ -49,7 +49,7 @@ export async function* checkOnce(given: Outline, wanted: InternalOptions): Searc
 function settle(model: Outline, wanted: InternalOptions): { model: Outline; options: InternalOptions } {
   const { remote } = wanted;
   if (remote !== undefined) {
-    const options = { ...wanted, engine: "generated", labellingLimit: remote.labellingLimit } as const;
+    const options = { ...wanted, engine: "generated", representatives: remote.representatives } as const;
     return { model, options };
   }
   const options = withSwitches(wanted);

@@ -3,7 +3,7 @@ import type { CompiledModel } from "../engine/abi/abi.js";
 import { asUnsupported } from "../engine/abi/unsupported.js";
 import type { Counters, Engine } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
-import { USUAL_LABELLING_LIMIT } from "../engine/permutations.js";
+import { choiceOf, type RepresentativeChoice } from "../engine/representative-choice.js";
 import type { CheckResult } from "../engine/result.js";
 import { SearchCounters } from "../engine/search-counters.js";
 import { languageOf } from "../languages.js";
@@ -49,21 +49,21 @@ export type BeginRemote = (expander: Expander, isReduced: boolean) => Promise<Re
 const LOCAL_MEMORY = 2 ** 29;
 
 /**
- * @param labellingLimit that of the store: see `Engine.symmetry`
+ * @param representatives those of the store
  * @throws Unsupported
  */
 export async function checkOnCluster(
   model: Outline,
   given: CheckOptions,
   begin: BeginRemote,
-  labellingLimit?: number,
+  representatives?: RepresentativeChoice,
 ): Promise<CheckResult> {
   const startSearch: RemoteSearches["startSearch"] = (engine, limits, claims, isReduced) => {
     const expander = expanderOf(engine, limits.selected, claims, isReduced);
     const search = new ClusterSearch(engine, limits, expander, () => begin(expander, isReduced));
     return { search, engine: { name: "generated", refused: undefined } };
   };
-  const options: InternalOptions = { ...given, remote: { startSearch, labellingLimit, localMemory: LOCAL_MEMORY } };
+  const options: InternalOptions = { ...given, remote: { startSearch, representatives, localMemory: LOCAL_MEMORY } };
   const clock = startClock(options);
   const searched = await checkClaims(model, options);
   const doubted = await examineVerdicts(searched, model, options, clock);
@@ -75,12 +75,12 @@ export function workerExpander(
   model: Outline,
   names: readonly string[] | undefined,
   isReduced: boolean,
-  labellingLimit?: number,
+  representatives?: RepresentativeChoice,
 ): Expander {
   const make = languageOf(model).engine;
   const selected = selectClaims(model, names);
   const claims = searchedClaims(model, selected);
-  const reduction = reductionOf(make, make(model, claims), selected, { symmetry: isReduced, labellingLimit });
+  const reduction = reductionOf(make, make(model, claims), selected, { symmetry: isReduced, representatives });
   return expanderOf(reduction.engine, selected, claims, reduction.isReduced);
 }
 
@@ -89,7 +89,7 @@ function expanderOf<S>(engine: Engine<S>, selected: readonly number[], claims: r
   try {
     const compiled: CompiledModel = languageOf(engine.model).compile(engine.model, claims, {
       isReduced,
-      labellingLimit: engine.reducedBy?.labellingLimit ?? USUAL_LABELLING_LIMIT,
+      ...choiceOf(engine.reducedBy),
       refinements,
       effects: "silent",
     });

@@ -3,8 +3,9 @@ import { present } from "../base/present.js";
 import { unlessThrown } from "../base/unless-thrown.js";
 import type { Counters, Engine, EngineFactory, Symmetry } from "../engine/engine.js";
 import { type ClaimOutline, excerptOf } from "../engine/outline.js";
-import { Permutations, USUAL_LABELLING_LIMIT } from "../engine/permutations.js";
+import { Permutations } from "../engine/permutations.js";
 import type { SymmetryUsed } from "../engine/reduction.js";
+import { choiceOf, type RepresentativeChoice } from "../engine/representative-choice.js";
 import { type RefinedSpec, type TemporalSemantics, TooManyCases } from "../engine/temporal.js";
 import {
   EvaluationFault,
@@ -64,10 +65,9 @@ export function reductionOf<S>(
   wanted: ReductionOptions,
 ): Reduction<S> {
   const saved = wanted.from?.head;
-  const limit = saved === undefined ? wanted.labellingLimit : (saved.labellingLimit ?? USUAL_LABELLING_LIMIT);
-  const symmetry = engine.symmetry(selected, limit);
+  const symmetry = engine.symmetry(selected, saved === undefined ? wanted.representatives : choiceOf(saved));
   if (symmetry === undefined) return unreduced(engine, () => undefined);
-  const [types, { permutations, labellingLimit }] = [symmetry.types.map(({ name }) => name), symmetry];
+  const [types, { permutations, labellingLimit, variableOrder }] = [symmetry.types.map(({ name }) => name), symmetry];
   const all = (why: string): Reduction<S> => unreduced(engine, () => ({ types, permutations, unreduced: why }));
   const afterError = (text: string): Reduction<S> =>
     unreduced(engine, (search) => ({ types, permutations, unreduced: describeError(text, present(search)) }), text);
@@ -89,7 +89,11 @@ export function reductionOf<S>(
     isRestarted,
     describe: () => ({ types, permutations, unreduced: undefined }),
     isDecidedByLevel: eager !== undefined,
-    symmetryNote: { reduced: true, ...(labellingLimit !== undefined && { labellingLimit }) },
+    symmetryNote: {
+      reduced: true,
+      ...(labellingLimit !== undefined && { labellingLimit }),
+      ...(variableOrder && { variableOrder }),
+    },
     retryAfter: ({ verdicts }, inconclusive) => {
       if (inconclusive !== undefined) return all(mayFailText(claimOf(inconclusive, engine.model)));
       const found = verdicts.faults.find(({ during }) => eager !== undefined || during.kind === "step invariant");
@@ -155,8 +159,8 @@ function describeError<S>(text: string, { counters: { end }, verdicts }: SearchR
 }
 
 export interface ReductionOptions extends Pick<CheckOptions, "symmetry" | "induct" | "from"> {
-  /** That of the store of a cluster. See `Engine.symmetry`. */
-  readonly labellingLimit?: number | undefined;
+  /** That of the store of a cluster. */
+  readonly representatives?: RepresentativeChoice | undefined;
 }
 
 /** The reason given if the caller disabled the reduction. */

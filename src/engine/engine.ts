@@ -10,6 +10,7 @@ import type { Slowdown } from "./note.js";
 import type { Outline } from "./outline.js";
 import type { Permutation } from "./permutations.js";
 import type { Gap } from "./remarks/gap.js";
+import type { RepresentativeChoice } from "./representative-choice.js";
 import type { CheckResult, Explanation, TraceState, TraceStep, TraceVariable, Wait } from "./result.js";
 import type { SearchCounters } from "./search-counters.js";
 import type { ActionCode, Listing, StepCode } from "./step-code.js";
@@ -62,9 +63,9 @@ export interface Engine<S> {
    * Returns the symmetry of the states; undefined if they hold no symmetric values, or only types with one value.
    *
    * @param selected all claims that are checked. Default: those of `system`
-   * @param labellingLimit that of a stored search. Default: `LOW_LABELLING_LIMIT`
+   * @param choice that of a stored search
    */
-  symmetry(selected?: readonly number[], labellingLimit?: number): Symmetry<S> | undefined;
+  symmetry(selected?: readonly number[], choice?: RepresentativeChoice): Symmetry<S> | undefined;
   /**
    * Defined if the spec has time, and states hold ages. Returns the engine for people, whose states have `now` and true
    * instants. Its `system` identifies those that this one stores alike. Each `stateOf` takes the values of both.
@@ -148,6 +149,8 @@ export interface Symmetry<S> {
   readonly permutations: number;
   /** Defined if it selects other representatives than `USUAL_LABELLING_LIMIT`. A stored search has to keep it. */
   readonly labellingLimit?: number | undefined;
+  /** The same, if it does not compare the variables in the order of their declarations. */
+  readonly variableOrder?: readonly number[] | undefined;
   /** The reason why permuted states are not equivalent, as a clause; undefined if they are. */
   readonly obstacle: string | undefined;
   /** Searches orbits if errors may depend on the order of symmetric values. Counts only without an error. */

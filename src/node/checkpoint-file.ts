@@ -28,7 +28,7 @@ import { decodeLoneSurrogates, encodeLoneSurrogates } from "./saving/lone-surrog
 
 const MAGIC = Buffer.from("everystep checkpoint\n", "latin1");
 /** One reader serves all formats. Format 11 stores results with `remarks`, and the others added optional members. */
-const FORMAT = 11;
+const FORMAT = 12;
 /** The format of release 0.1.0. Its search has no checksum, names or layout. */
 const OLDEST_FORMAT = 5;
 

@@ -92,7 +92,7 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     blocked: (state) => blockedIn(system.frame(state), undefined, undefined, system.draws),
     whyNoInitialState: () => blockedAtStart(program),
     temporal: () => new InterpretedSemantics(system, engineOf),
-    symmetry: (selected = claims, labellingLimit) => symmetryOf(program, selected, labellingLimit),
+    symmetry: (selected = claims, choice) => symmetryOf(program, selected, choice?.labellingLimit),
     counters: { tried: system.tried, arms: system.arms, ...system.siteCounters },
     mayCap: () => asWritten(model).constraints.length > 0 && !readsConstrained(asWritten(model)),
     gaps: (taken) => [

@@ -143,9 +143,9 @@ describe("a checkpoint", () => {
   it("of a newer format is refused", () => {
     const path = saved();
     const bytes = readFileSync(path);
-    bytes[21] = 12;
+    bytes[21] = 13;
     writeFileSync(path, bytes);
-    expect(() => opened(path)).toThrow("has format 12, but this everystep reads only formats up to 11");
+    expect(() => opened(path)).toThrow("has format 13, but this everystep reads only formats up to 12");
   });
 
   it("is refused when it is something else", () => {

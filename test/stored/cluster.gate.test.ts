@@ -4,7 +4,14 @@ import { expect, test } from "vitest";
 import { present } from "../../src/base/present.js";
 import { workerExpander } from "../../src/check/cluster-search.js";
 import { differenceOf } from "../../src/cli/cluster/check.js";
-import { fingerprintOf, modelOf, readRun, type SearchFile, searchName } from "../../src/cli/cluster/run-files.js";
+import {
+  fingerprintOf,
+  modelOf,
+  readRun,
+  representativesOf,
+  type SearchFile,
+  searchName,
+} from "../../src/cli/cluster/run-files.js";
 import { readJson } from "../../src/search/cluster/files.js";
 import { root } from "../support/command.js";
 import { checkOnLocalCluster, MemoryStore } from "../support/local-cluster.js";
@@ -26,12 +33,12 @@ function load(path: string): MemoryStore {
 test.each(["steps", "tla", "view"])("a half-finished search of format 1 (%s) is finished", async (name) => {
   const store = load(`cluster/${name}`);
   const run = present(await readRun(store));
-  const model = present(await modelOf(run));
+  const [model, representatives] = [present(await modelOf(run)), representativesOf(run)];
   const { isReduced, fingerprint } = present(await readJson<SearchFile>(store, searchName(run, 0)));
-  expect(fingerprintOf(workerExpander(model, run.claims, isReduced), model)).toBe(fingerprint);
+  expect(fingerprintOf(workerExpander(model, run.claims, isReduced, representatives), model)).toBe(fingerprint);
   const levels: number[] = [];
   const setup = { partitions: run.partitions, store, folder: `${run.id}/`, onLevel: (at: number) => levels.push(at) };
-  const result = await checkOnLocalCluster(() => model, { continue: true }, setup);
+  const result = await checkOnLocalCluster(() => model, { continue: true }, { ...setup, representatives });
   expectSameResult(present(await checkLocally(() => model)), result, true);
   expect([levels[0], result.exact, result.faults.length, result.symmetry?.unreduced]).toEqual([5, true, 1, undefined]);
 });
@@ -41,15 +48,16 @@ test.each([
   ["tla_symmetry", "9f7f34f"],
   ["view", "121a01e9"],
   ["view_symmetry", "121a01e9"],
+  ["declared", "variable-order"],
 ])("the half-finished search %s of %s is finished", async (name, release) => {
   const store = load(`${release}/stores/${name}`);
   const run = present(await readRun(store));
-  const model = present(await modelOf(run));
+  const [model, representatives] = [present(await modelOf(run)), representativesOf(run)];
   const { isReduced, fingerprint } = present(await readJson<SearchFile>(store, searchName(run, 0)));
-  expect(fingerprintOf(workerExpander(model, run.claims, isReduced), model)).toBe(fingerprint);
+  expect(fingerprintOf(workerExpander(model, run.claims, isReduced, representatives), model)).toBe(fingerprint);
   const levels: number[] = [];
   const setup = { partitions: run.partitions, store, folder: `${run.id}/`, onLevel: (at: number) => levels.push(at) };
-  const result = await checkOnLocalCluster(() => model, { continue: true }, setup);
+  const result = await checkOnLocalCluster(() => model, { continue: true }, { ...setup, representatives });
   const { end } = JSON.parse(readFileSync(join(root, `test/stored/${release}/stores/${name}.json`), "utf8"));
   expect([levels[0], missingFacts(end, result)]).toEqual([6, []]);
 });

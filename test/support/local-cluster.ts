@@ -4,6 +4,7 @@ import { monitoredModel } from "../../src/check/monitor/monitored.js";
 import type { CheckOptions } from "../../src/check/options.js";
 import { reduceModel } from "../../src/check/reduce/reduce.js";
 import type { Outline } from "../../src/engine/outline.js";
+import type { RepresentativeChoice } from "../../src/engine/representative-choice.js";
 import { commitLevel } from "../../src/search/cluster/commit.js";
 import { Expander } from "../../src/search/cluster/expander.js";
 import { SearchFiles } from "../../src/search/cluster/files.js";
@@ -47,6 +48,8 @@ export class MemoryStore implements Store {
 }
 
 export interface ClusterSetup {
+  /** Those of a stored run. */
+  readonly representatives?: RepresentativeChoice;
   readonly partitions: number;
   /** The seed of faults that must not change a result. Without it, each partition stays with one runner. */
   readonly mischief?: number | undefined;
@@ -82,7 +85,12 @@ export function checkOnLocalCluster(model: () => Outline, options: CheckOptions,
       const isReused = its === outline && setup.mischief !== undefined;
       return isReused
         ? new Expander(own.model, own.code)
-        : workerExpander(reduceModel(monitoredModel(its, options.claims), options).model, options.claims, isReduced);
+        : workerExpander(
+            reduceModel(monitoredModel(its, options.claims), options).model,
+            options.claims,
+            isReduced,
+            setup.representatives,
+          );
     };
     const workers = new Workers(store, filesIn, plan, expander, setup);
     const files = filesIn(store);
@@ -93,7 +101,7 @@ export function checkOnLocalCluster(model: () => Outline, options: CheckOptions,
     };
     return { files, poll };
   };
-  return checkOnCluster(outline, options, begin);
+  return checkOnCluster(outline, options, begin, setup.representatives);
 }
 
 let attempts = 0;

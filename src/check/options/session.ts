@@ -1,5 +1,6 @@
 import type { Outline } from "../../engine/outline.js";
 import type { Remark } from "../../engine/remark.js";
+import type { RepresentativeChoice } from "../../engine/representative-choice.js";
 import type { Bounded, CheckResult } from "../../engine/result.js";
 import type { ActionCounts } from "../../engine/search-counters.js";
 import type { Signal } from "../../engine/time-slices.js";
@@ -117,8 +118,8 @@ export interface Progress {
 
 export interface RemoteSearches {
   readonly startSearch: <S>(...given: Parameters<StartSearch<S>>) => StartedSearch<S>;
-  /** That of the store: see `Engine.symmetry`. */
-  readonly labellingLimit: number | undefined;
+  /** Those of the store. */
+  readonly representatives: RepresentativeChoice | undefined;
   /** The default of `memory` for the further searches, which run in this process. */
   readonly localMemory: number;
 }

@@ -33,11 +33,11 @@ import {
   filesOfSearch,
   fingerprintOf,
   hasOldResets,
-  labellingLimitOf,
   markName,
   RUN_FILE,
   type Run,
   readRun,
+  representativesOf,
   type SearchFile,
   searchName,
 } from "./run-files.js";
@@ -115,6 +115,7 @@ function wantedRun(compilation: FileCompilation<Outline>, flags: Flags): Run {
     claims,
     symmetry: flags.symmetry ?? true,
     labellingLimit: LOW_LABELLING_LIMIT,
+    hasVariableOrder: true,
     reduce: flags.reduce,
     continue: flags.continue ?? false,
     maxDepth,
@@ -195,7 +196,7 @@ class Watch {
       return this.#begin(this.#opened.store, this.#opened.run, own, acceptedFingerprints(expander, reduced));
     };
     try {
-      const result = await checkOnCluster(model, options, begin, labellingLimitOf(stored ?? this.#wanted));
+      const result = await checkOnCluster(model, options, begin, representativesOf(stored ?? this.#wanted));
       await this.#conclude(result).catch((error: Error) => this.#say(`The search is not tidied up: ${error.message}.`));
       return result;
     } finally {

@@ -3,7 +3,7 @@ import { crc32 } from "node:zlib";
 import { type StoredFile, storedReader } from "../../base/sources/read-log.js";
 import type { StoredLayout } from "../../engine/abi/stored-layout.js";
 import type { Outline } from "../../engine/outline.js";
-import { USUAL_LABELLING_LIMIT } from "../../engine/permutations.js";
+import { choiceOf, type RepresentativeChoice } from "../../engine/representative-choice.js";
 import { languageOf } from "../../languages.js";
 import type { Expander } from "../../search/cluster/expander.js";
 import { damaged, readJson, SearchFiles } from "../../search/cluster/files.js";
@@ -37,6 +37,8 @@ export interface Run extends SearchPlan {
   readonly hasOldResets?: false;
   /** See `Engine.symmetry`. Missing up to release 0.9.0. */
   readonly labellingLimit?: number;
+  /** True if TLA+ has its default `variableOrder`, which the fingerprint covers. Missing up to release 0.14.0. */
+  readonly hasVariableOrder?: true;
 }
 
 /** A run has a second search if its first one, up to symmetry, does not count. */
@@ -88,8 +90,8 @@ export function hasOldResets(run: Run | undefined): boolean {
   return run?.reduce === true && run.hasOldResets !== false;
 }
 
-export function labellingLimitOf(run: Run): number {
-  return run.labellingLimit ?? USUAL_LABELLING_LIMIT;
+export function representativesOf(run: Run): RepresentativeChoice {
+  return { ...choiceOf(run), ...(run.hasVariableOrder && { variableOrder: undefined }) };
 }
 
 /** Compiles the texts of a run. It reads no file. Undefined if they have errors. */

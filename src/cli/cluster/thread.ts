@@ -9,7 +9,14 @@ import { StoreError } from "../../search/cluster/store.js";
 import { PartitionFull } from "../../search/cluster/visited-states.js";
 import { DiskError } from "../../search/storage/disk.js";
 import { openStore } from "./open-store.js";
-import { acceptedFingerprints, filesOfSearch, hasOldResets, labellingLimitOf, modelOf, type Run } from "./run-files.js";
+import {
+  acceptedFingerprints,
+  filesOfSearch,
+  hasOldResets,
+  modelOf,
+  type Run,
+  representativesOf,
+} from "./run-files.js";
 
 /* A thread of a worker. It compiles the spec, and searches some partitions. The main thread keeps the leases. */
 
@@ -36,7 +43,7 @@ export async function serveJobs(): Promise<void> {
   const answer = (message: Answer): void => port.postMessage(message);
   const model = await modelOf(run);
   const reduced = model && reduceModel(monitoredModel(model, run.claims), { ...run, hasOldResets: hasOldResets(run) });
-  const expander = reduced && workerExpander(reduced.model, run.claims, isReduced, labellingLimitOf(run));
+  const expander = reduced && workerExpander(reduced.model, run.claims, isReduced, representativesOf(run));
   answer({ fingerprints: reduced && expander ? acceptedFingerprints(expander, reduced.model) : [] });
   if (expander === undefined) return;
   const files = filesOfSearch(openStore(store), run, search);

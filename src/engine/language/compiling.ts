@@ -2,6 +2,7 @@ import type { EffectMode } from "../abi/hosted.js";
 import type { InductionCode } from "../abi/induction.js";
 import type { Engine } from "../engine.js";
 import type { Outline } from "../outline.js";
+import type { RepresentativeChoice } from "../representative-choice.js";
 import type { InductionChoices, RefinedSpec } from "../temporal.js";
 
 /*
@@ -22,13 +23,11 @@ export interface Compiling<M extends Outline, S> {
   isPlainRefinement(model: M, refined: RefinedSpec): boolean;
 }
 
-export interface CompileModelOptions {
+export interface CompileModelOptions extends RepresentativeChoice {
   /** True to measure the cost of transitions. */
   readonly isProfiled?: boolean | undefined;
   /** True to reduce by symmetry: states then stand for their orbits. */
   readonly isReduced?: boolean | undefined;
-  /** See `Engine.symmetry`. */
-  readonly labellingLimit?: number | undefined;
   /** True to keep no results between states. Only TLA+ has such code. */
   readonly isUnmemoised?: boolean | undefined;
   /** True to leave out the writes of registers, if `EngineEffects.mayDropWrites`. */

@@ -93,6 +93,7 @@ export class Expander {
     const isReduced = this.code.emitted.moved !== undefined;
     const marks = this.model.mayListViews ? ["lists of views"] : [];
     if (this.model.labellingLimit !== undefined) marks.push(`labelling above ${this.model.labellingLimit}`);
+    if (this.model.variableOrder !== undefined) marks.push(`variables in the order ${this.model.variableOrder}`);
     return JSON.stringify([RULES, storage?.().layout, this.width, isReduced, counts, ...marks]);
   }
 

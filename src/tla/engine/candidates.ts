@@ -52,12 +52,12 @@ export class Candidates {
   }
 
   /** Returns the permutation with the least hashes of the values, and then with their least images. */
-  least(values: Int32Array): number {
+  least(values: Int32Array, order?: readonly number[]): number {
     this.#makeRoom();
     let list = this.#all;
     for (let at = 0; at < values.length && this.#lists[list] !== 1; at++)
-      list = this.#narrow(list, values[at] as Value, at);
-    return this.#breakTie(list, values);
+      list = this.#narrow(list, values[order?.[at] ?? at] as Value, at);
+    return this.#breakTie(list, values, order);
   }
 
   /** Like `least`, with one given hash for each permutation. */
@@ -67,10 +67,10 @@ export class Candidates {
     return this.#breakTie(count < this.#minStored ? SCRATCH : this.#store(), values);
   }
 
-  #breakTie(tied: number, values: Int32Array): number {
+  #breakTie(tied: number, values: Int32Array, order?: readonly number[]): number {
     let list = tied;
     for (let at = 0; at < values.length && this.#lists[list] !== 1; at++)
-      list = this.#narrow(list, values[at] as Value, BY_IMAGE);
+      list = this.#narrow(list, values[order?.[at] ?? at] as Value, BY_IMAGE);
     return this.#lists[list + 1] as number;
   }
 

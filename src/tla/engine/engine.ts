@@ -76,8 +76,8 @@ export function engineOf(
     blocked: (state) => steps.blocked(state),
     whyNoInitialState: () => steps.blockedAtStart(),
     temporal,
-    symmetry: (selected = claims) =>
-      symmetryOf(model, selected, (checked) => ({
+    symmetry: (selected = claims, choice) =>
+      symmetryOf(model, selected, choice?.variableOrder, (checked) => ({
         ...engine,
         model: { ...model, machine: checked } as TlaModel,
         system: new TlaSystem(checked, invariants, stepInvariants),

@@ -130,9 +130,13 @@ export class Orbits {
     return this.image(value, this.candidates.least(this.#single));
   }
 
-  /** Writes the representative of a state to `into`, which may be the same array, and returns that. */
-  least(values: Int32Array, into: Int32Array): Int32Array {
-    const best = this.candidates.least(values);
+  /**
+   * Writes the representative of a state to `into`, which may be the same array, and returns that.
+   *
+   * @param order see variable-order.ts
+   */
+  least(values: Int32Array, into: Int32Array, order?: readonly number[]): Int32Array {
+    const best = this.candidates.least(values, order);
     for (let at = values.length - 1; at >= 0; at--) into[at] = this.image(values[at] as Value, best);
     return into;
   }

@@ -14,6 +14,7 @@ import type { Machine } from "./machine.js";
 import type { TlaModel } from "./model.js";
 import { Orbits } from "./orbits.js";
 import type { State } from "./state.js";
+import { variableOrderOf } from "./variable-order.js";
 import { compileViewLists } from "./view.js";
 
 /**
@@ -25,6 +26,7 @@ import { compileViewLists } from "./view.js";
 export function symmetryOf(
   { spec, machine }: TlaModel,
   selected: readonly number[],
+  storedOrder: readonly number[] | undefined,
   engineWith: (machine: Machine) => Engine<State>,
 ): Symmetry<State> | undefined {
   const orbits = machine.options.symmetry === "trusted" || !machine.behaviour ? undefined : Orbits.of(machine);
@@ -36,6 +38,7 @@ export function symmetryOf(
     checked.effects.onSlowdown = (slowdown) => machine.effects.onSlowdown(slowdown);
     return checked;
   };
+  const variableOrder = variableOrderOf(machine, storedOrder);
   const listViews = compileViewLists(machine, orbits);
   let eager: Engine<State> | undefined;
   const refuse = (): never => {
@@ -44,6 +47,7 @@ export function symmetryOf(
   return {
     types: [{ name: present(spec.symmetry).name, size: 1 }],
     permutations: orbits.group.length,
+    variableOrder,
     obstacle: obstacleOf(machine, selected),
     get eager() {
       eager ??= engineWith(verifying());
@@ -55,7 +59,7 @@ export function symmetryOf(
     representative: (state) => {
       const { values, identity } = state;
       if (identity === undefined || spec.view === undefined)
-        return { ...state, values: orbits.least(values, values.slice()) };
+        return { ...state, values: orbits.least(values, values.slice(), variableOrder) };
       const list = identity.isOutside ? undefined : listViews?.(values);
       return { ...state, identity: { ...identity, key: list ?? orbits.leastOf(identity.key) } };
     },

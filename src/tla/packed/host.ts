@@ -40,6 +40,7 @@ export class Host {
   readonly #emit: (state: number, transition: number) => number;
   readonly #identifier: Identifier;
   readonly #orbits: Orbits | undefined;
+  readonly #variableOrder: readonly number[] | undefined;
   readonly #evaluator: HostEvaluator;
   readonly #out: number;
   readonly #representative: Int32Array;
@@ -66,6 +67,7 @@ export class Host {
     this.fault = instance.function("host.fault");
     this.#identifier = new Identifier(this.machine, isReduced);
     this.#orbits = isReduced ? Orbits.of(this.machine) : undefined;
+    this.#variableOrder = data.variableOrder;
     this.#evaluator = evaluator;
     this.#out = out;
     this.#saved = new Int32Array(spec.variables.length);
@@ -152,7 +154,8 @@ export class Host {
   #pack(given: Int32Array, identity: Identity | undefined): void {
     const { layout } = this;
     const orbits = this.#orbits;
-    const values = orbits === undefined || layout.isKeyed ? given : orbits.least(given, this.#representative);
+    const values =
+      orbits === undefined || layout.isKeyed ? given : orbits.least(given, this.#representative, this.#variableOrder);
     const { words } = this.views;
     const out = this.#out >>> 2;
     for (let at = 0, to = out + layout.values; at < values.length; at++) words[to + at] = values[at] as number;

@@ -12,6 +12,7 @@ export interface PackedSpec extends Pick<Machine, "spec" | "options"> {
   readonly effects: Machine["effects"];
   /** True if states are replaced by the representatives of their orbits. */
   readonly isReduced?: boolean | undefined;
+  readonly variableOrder?: readonly number[] | undefined;
   readonly isUnmemoised?: boolean | undefined;
   readonly effectPlan?: EffectPlan | undefined;
 }
@@ -24,6 +25,7 @@ export interface ProgramData {
   readonly input: SpecInput;
   readonly options: MachineOptions;
   readonly isReduced: boolean;
+  readonly variableOrder: readonly number[] | undefined;
   readonly memoises: boolean;
   readonly effectPlan: EffectPlan | undefined;
   /** The address of the state that is emitted. */
@@ -70,7 +72,7 @@ export class Stubs {
   /** Completes the code. `parameters` must be cloneable. */
   finish(program: string, parameters: unknown): EmittedCode {
     const { module, host } = this.#target;
-    const { spec, options, isReduced = false, isUnmemoised } = this.#packed;
+    const { spec, options, isReduced = false, variableOrder, isUnmemoised } = this.#packed;
     for (const [name, callee] of Object.entries({ emit: host.emit, fault: host.fault, verdict: host.verdict }))
       module.export(`host.${name}`, callee);
     const out = this.allocate(4 * layoutOf(spec, options).words + 8);
@@ -80,6 +82,7 @@ export class Stubs {
       input: spec.input,
       options,
       isReduced,
+      variableOrder,
       memoises: !isUnmemoised,
       effectPlan: this.#packed.effectPlan,
       out,

@@ -3,6 +3,7 @@ import { present } from "../../../src/base/present.js";
 import type { Machine } from "../../../src/tla/engine/machine.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { Orbits } from "../../../src/tla/engine/orbits.js";
+import { variableOrderOf } from "../../../src/tla/engine/variable-order.js";
 import { type Cell, decode, encode, placeOf } from "../../../src/tla/lower/shapes/places.js";
 import type { Shape } from "../../../src/tla/lower/shapes/shape.js";
 import { bitOf } from "../../../src/tla/lower/symmetry/cells.js";
@@ -46,7 +47,7 @@ function randomShape(random: Random, sets: readonly Value[][], depth: number): S
   return { ...(random(3) === 0 ? { low: -1, high: 1 } : { low: 0, high: -1 }), atoms, entries, elements, isSequence };
 }
 
-function lowered(machine: Machine, shapes: readonly Shape[]) {
+function lowered(machine: Machine, shapes: readonly Shape[], order: readonly number[]) {
   const cells: Cell[] = [];
   const places = shapes.map((shape) => placeOf(shape, cells));
   const variables = cells.map(({ low, high }, at) => `var c${at}: ${low}..${high} = ${low}`);
@@ -57,7 +58,7 @@ function lowered(machine: Machine, shapes: readonly Shape[]) {
   const target = { module, host: { emit: unused, fault: unused, verdict: unused }, base: 4 * layout.words };
   module.export(
     "run",
-    representativeOf({ machine, layout, places })(new ModuleContext(program, layout, target, evaluateEnabled)),
+    representativeOf({ machine, layout, places }, order)(new ModuleContext(program, layout, target, evaluateEnabled)),
   );
   const memory = new WebAssembly.Memory({ initial: 16 });
   const { run } = new WebAssembly.Instance(new WebAssembly.Module(module.encode()), { env: { memory } }).exports;
@@ -81,12 +82,13 @@ function lowered(machine: Machine, shapes: readonly Shape[]) {
 
 /** Returns the representatives of states that differ in few cells. Lowered code must find the same. */
 function walk({ machine, orbits }: ReturnType<typeof newMachine>, shapes: readonly Shape[], random: Random): string[] {
-  const { cells, places, wordsOf, least } = lowered(machine, shapes);
+  const order = random(2) === 0 ? [...shapes.keys()] : [...shapes.keys()].reverse();
+  const { cells, places, wordsOf, least } = lowered(machine, shapes, order);
   const numbers = cells.map(({ low }) => low);
   return Array.from({ length: 200 }, () => {
     for (const { slot, low, high } of cells) if (random(cells.length) < 3) numbers[slot] = low + random(high - low + 1);
     const state = Int32Array.from(places, (place) => decode(machine.heap, place, numbers));
-    const expected = orbits.least(state, state.slice());
+    const expected = orbits.least(state, state.slice(), order);
     const text = Array.from(expected, (value) => show(machine.heap, value)).join();
     if (least(state) !== wordsOf(expected)) throw new Error(`another representative than ${text}`);
     return text;
@@ -117,5 +119,24 @@ test("the order of values decides between images with the same hash, such as tho
 test("a shape that lacks an image is refused", () => {
   const { machine, sets } = newMachine();
   const shape: Shape = { low: 0, high: 1, atoms: present(sets[1]).slice(1), isSequence: false };
-  expect(() => lowered(machine, [shape])).toThrow("not symmetric");
+  expect(() => lowered(machine, [shape], [0])).toThrow("not symmetric");
+});
+
+test.each([
+  ["x = {} /\\ y = 0", "", [1, 0]],
+  ["\\E n \\in P : y = n /\\ x = None", "", [1, 0]],
+  ["x = [m \\in {} |-> 0] /\\ y = P", "", [1, 0]],
+  ["x = 0 /\\ y = {}", "", undefined],
+  ["x = {} /\\ y = <<>>", "", undefined],
+  ["x = {} /\\ y = 0", "VIEW Both", undefined],
+])("variables that are empty at first select a representative last: %s %s", (init, view, order) => {
+  const body = `CONSTANT P
+    VARIABLES x, y
+    None == <<>>
+    Both == <<x, y>>
+    Perms == Permutations(P)
+    Init == ${init}
+    Next == UNCHANGED Both`;
+  const { machine } = modelOf(body, `CONSTANTS P = {a, b} SYMMETRY Perms ${view}`) as TlaModel;
+  expect([variableOrderOf(machine), variableOrderOf(machine, [])]).toEqual([order, undefined]);
 });

@@ -31,7 +31,7 @@ const limitOf = (model: Model) => present(interpret(model, []).symmetry([])).lab
 /** Counts the orbits by trying all orders of tied members. */
 function countOrbits(model: Model): number {
   const engine = interpret(model, []);
-  const { representative } = present(engine.symmetry([], USUAL_LABELLING_LIMIT));
+  const { representative } = present(engine.symmetry([], { labellingLimit: USUAL_LABELLING_LIMIT }));
   const search = new BreadthFirst(new OrbitSystem(engine.system, representative), { continueAfterViolation: true });
   while (search.advance(1000));
   return search.counters.states;
@@ -119,7 +119,7 @@ describe("a stored search", () => {
   });
 
   it("of a cluster has another identity with another limit", () => {
-    const identityOf = (limit: number) => workerExpander(model, undefined, true, limit).identity;
+    const identityOf = (labellingLimit: number) => workerExpander(model, undefined, true, { labellingLimit }).identity;
     expect(identityOf(LOW_LABELLING_LIMIT)).not.toBe(identityOf(USUAL_LABELLING_LIMIT));
   });
 });

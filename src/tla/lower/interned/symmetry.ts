@@ -321,12 +321,20 @@ export const toLeastImage = routine((address: Local, length: Local) => {
   });
 }, 0);
 
-/** Returns a writer of `representative(frame)`, for states of this many variables. */
-export function internedRepresentative(variables: number): (module: ModuleContext) => Callee {
+/** Returns a writer of `representative(frame)`, which compares the variables with these indices in this order. */
+export function internedRepresentative(order: readonly number[]): (module: ModuleContext) => Callee {
   return (module) => {
     const { defined, define } = declare(module, 1, 0);
     const trap = when(halt.value, instruction("unreachable")());
-    define((frame) => (variables === 0 ? SKIP : inTurn(toLeastImage(frame, variables), trap)));
+    const row = module.allocate(4 * order.length);
+    const reduce = (frame: Local): Word =>
+      inTurn(
+        ...order.map((variable, at) => store(row + 4 * at, load(frame, 4 * variable))),
+        toLeastImage(row, order.length),
+        ...order.map((variable, at) => store(frame, load(row + 4 * at), 4 * variable)),
+        trap,
+      );
+    define((frame) => (order.length === 0 ? SKIP : reduce(frame)));
     return defined;
   };
 }

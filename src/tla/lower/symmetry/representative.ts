@@ -24,18 +24,18 @@ const MAX_INTEGER = 2 ** 30 - 1;
 /**
  * Returns what writes `representative(frame)`, which replaces an unpacked state by the representative of its orbit.
  *
+ * @param order the indices of the variables, as they are compared
  * @throws Unsupported
  */
-export function representativeOf({
-  machine,
-  layout,
-  places: all,
-}: Pick<UnrolledCode, "machine" | "layout" | "places">): (context: ModuleContext) => Callee {
+export function representativeOf(
+  { machine, layout, places: all }: Pick<UnrolledCode, "machine" | "layout" | "places">,
+  order: readonly number[],
+): (context: ModuleContext) => Callee {
   const orbits = present(Orbits.of(machine));
   const span = machine.spec.symmetry?.span;
   if (orbits.group.length * 32 * layout.words > MAX_TABLE)
     throw new Unsupported("a `SYMMETRY` with this many permutations", span);
-  const places = all.filter((place) => mayMove(orbits, place));
+  const places = order.map((at) => present(all[at])).filter((place) => mayMove(orbits, place));
   if (places.some(hasLargeIntegers)) throw new Unsupported("a `SYMMETRY` of values with integers of 32 bits", span);
   const permuted = { orbits, places, targets: bitTargets(orbits, places, layout) };
   return (context) => defineRepresentative(context, machine.heap, permuted);
