@@ -87,6 +87,12 @@ test.each([
   expect(gapsOf("node[1]", step, claim, `RECURSIVE Terms(_) ${definition}`)).toHaveLength(1);
 });
 
+test("a recursion after a field that may be missing can fail in a later call", () => {
+  const step = "box' \\in {[box EXCEPT !.cause = [b |-> 0]], [box EXCEPT !.cause.b = Share(2, 1)]}";
+  const share = "RECURSIVE Share(_, _) Share(k, d) == IF k = 0 THEN 1 \\div d ELSE Share(k - 1, 0)";
+  expect(gapsOf("box.n", step, "TRUE", share)).toHaveLength(1);
+});
+
 test("a recursion through `ENABLED` counts as a read", () => {
   const deep = "RECURSIVE Deep(_) Deep(k) == IF k = 0 THEN TRUE ELSE ENABLED (seen' = 0 /\\ Deep(k - 1))";
   expect(gapsOf("box", "TRUE", "Deep(2)", deep)).toHaveLength(1);

@@ -193,6 +193,9 @@ it.each<Row>([
 
 const SIEVE = String.raw`Sieve(S) == {k \in S : 12 \div (5 - k) > 0}
 Bad == Sieve(Nat)
+RECURSIVE Share(_, _, _), Shares(_, _)
+Share(k, d, n) == IF n = 0 THEN 12 \div d ELSE Share(k, 5 - k, n - 1)
+Shares(d, n) == IF n = 0 THEN {k \in Nat : k < 5 \/ 12 \div d > 0} ELSE Shares(0, n - 1)
 Sum[n \in Nat] == IF n = 0 THEN {0} ELSE IF n = 9 THEN Sum[1] ELSE Sum[n - 1] \cup {n}`;
 
 /** Evaluates the test for each `h` from 0 to 6. `S` is a bound name for the second argument. */
@@ -206,6 +209,12 @@ it.each<[test: string, bound?: string]>([
   ["h \\in {k \\in Nat : Assert(k < 3, 0)}"],
   ["h \\in {k \\in Nat : CASE k < 3 -> TRUE}"],
   ["h \\in {k \\in Nat : Head(IF k < 3 THEN <<1>> ELSE <<>>) > 0}"],
+  ["h \\in {k \\in Nat : (5 - k) ^ (5 - k) > 0}"],
+  ["h \\in {k \\in Nat : Share(k, 1, 1) > 0}"],
+  ["h \\in Shares(1, 1)"],
+  ["(IF h < 3 THEN <<1>> ELSE <<>>) \\in {s \\in Seq(Nat) : s[1] > 0}"],
+  ["h \\in {k \\in Nat : \\A j \\in {k + 1} : <<1, 2, 3>>[j] > 0}"],
+  ["(IF h < 3 THEN <<>> ELSE <<1>>) \\in {s \\in Seq(Nat) : \\A i \\in 1..Len(s) : s[i + 1] > 0}"],
   ["h \\notin Bad \\ {9}"],
   ["h \\in Sieve(Nat \\ {x + 9})"],
   ["h \\in Sieve(0..9)"],
@@ -252,6 +261,7 @@ it.each<[test: string, bound?: string]>([
   ["h \\in {k \\in Nat : \\E j \\in 1..3 : k = 2 * j}"],
   ["[a |-> h] \\in {r \\in [a : Nat] : r.a % 2 = 1}"],
   ["<<h>> \\in {s \\in Seq(Nat) : \\A i \\in 1..Len(s) : s[i] < 3}"],
+  ["<<h>> \\in {s \\in Seq(Nat) : \\E i \\in DOMAIN s : s[i] < 3}"],
   ["{h} \\in {s \\in SUBSET (0..3) : \\A e \\in s : e * 2 > 1}"],
   ["h \\in {k \\in Nat : k > x /\\ k * k < 9}"],
   ["h \\in {k \\in {0, 1} : <<1, 2>>[k + 1] > x}"],

@@ -1,7 +1,7 @@
 import { closureOf } from "../../../base/closure.js";
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
-import type { Declaration, Expr, ExprNode, Update } from "../../core.js";
+import type { Declaration, Expr, ExprNode } from "../../core.js";
 import { childTermsOf } from "../../evaluate/children.js";
 import {
   armsOf,
@@ -19,10 +19,12 @@ import {
 } from "../../evaluate/index.js";
 import { isListed, mayTestFail } from "../../evaluate/membership/hidden-errors.js";
 import { operatorOf } from "../../evaluate/membership/origins.js";
+import { isRecursiveCall } from "../../evaluate/unfold.js";
 import type { Machine } from "../machine.js";
 import type { HiddenParts, HiddenUse } from "./hidden-parts.js";
 import { hasDomain, includes, type Part } from "./parts.js";
 import { entryOf, type Path, pathOf } from "./paths.js";
+import { oldEntriesOf, visitedEntriesOf } from "./present-entries.js";
 import { type Shapes, shapesOf } from "./shapes.js";
 
 /*
@@ -55,7 +57,6 @@ const TOTAL: ReadonlySet<string> = new Set([
   ...["+", "-", "-.", "<", ">", "<=", ">=", "Append", "\\o", "Len", ":>", "@@"],
   ...["..", "\\oplus"],
 ]);
-const PARTIAL: readonly string[] = ["%", "\\div", "choose", "case", "Assert", "Head", "Tail", "SubSeq"];
 const COMPARISONS: readonly string[] = ["<", ">", "<=", ">=", "equal", "unequal"];
 /** The forms that test single elements against their last operand, without building it. */
 const SET_TESTS: readonly string[] = ["in", "notIn", "subsetEq", "difference"];
@@ -66,8 +67,8 @@ export class HiddenReads {
   readonly #evaluator: Evaluator;
   readonly #hidden: HiddenParts;
   readonly #shapes: Shapes;
-  /** Each `f[k]` in the `e` of an `[f EXCEPT ![k] = e]`. Like `@`, it is evaluated only if it exists. */
-  readonly #oldEntries = new Set<Expr>();
+  /** Each `f[k]` that is evaluated only if it exists: see present-entries.ts. */
+  readonly #presentEntries = new Set<Expr>();
   /** Each `ENABLED` that is being visited. A recursion through one would have no end. */
   readonly #enabled = new Set<Expr>();
   /** `Init` and `Next`, until their filters are visited. */
@@ -228,7 +229,7 @@ export class HiddenReads {
         this.visit(part(term, key));
         if (doubtful.length > 0) this.#visitPartial(part(term, key), place);
         entry = entryOf(entry, part(term, key));
-        this.#oldEntries.add(entry.expr);
+        this.#presentEntries.add(entry.expr);
         if (at >= depth && this.#mayLack(present(pathOf(entry, this.#evaluator)))) doubtful.push(key);
       }
       const stored = { expr: value, scope: term.scope.with([[old, { kind: "term", term: entry }]]) };
@@ -249,13 +250,24 @@ export class HiddenReads {
 
   /** Reports what may fail in a term that is evaluated for only some values of `cause`. A field counts as present. */
   #visitPartial(root: Term, cause: Term): void {
-    const isSafe = (term: Term): boolean => {
-      if (is(term, "apply"))
-        return isField(term.expr.key) || this.#oldEntries.has(term.expr) || this.#isEntryOfTable(term);
-      return is(term, "call") || is(term, "except") || !!this.#evaluator.unfold(term) || this.#isTotal(term, cause);
-    };
-    const failing = this.#hiddenIn(cause) && this.#find(root, (term) => !isSafe(term));
-    if (failing) this.#report(cause, MAY_FAIL, failing.expr.span);
+    if (!this.#hiddenIn(cause)) return;
+    this.#evaluator.traverse(root, (term, mayEnter) => {
+      if (!mayEnter || !this.#isSafe(term, cause)) this.#report(cause, MAY_FAIL, term.expr.span);
+      return this.first === undefined;
+    });
+  }
+
+  /** True if a term fails only with one of those that a traversal visits in it. That enters a recursion only once. */
+  #isSafe(term: Term, cause: Term): boolean {
+    const { expr } = term;
+    if (expr.kind === "apply") return isField(expr.key) || this.#presentEntries.has(expr) || this.#isEntryOfTable(term);
+    if (expr.kind === "call") return !isRecursiveCall(term, this.#evaluator.plainContext().run);
+    if (expr.kind === "forall" || expr.kind === "exists") {
+      for (const entry of visitedEntriesOf(expr)) this.#presentEntries.add(entry);
+      return expr.binders.every(({ set }) => set !== undefined);
+    }
+    // A product can only overflow.
+    return ["except", "*"].includes(operatorOf(expr)) || !!this.#evaluator.unfold(term) || this.#isTotal(term, cause);
   }
 
   /** Returns the keys of a path like `node[n].at`, if the view keeps a part of `node[n]`. */
@@ -286,7 +298,7 @@ export class HiddenReads {
     if (keys !== undefined) for (const key of keys) this.visit(key, MAY_FAIL);
     else if (is(term, "except")) this.#visitUpdates(term, condition);
     else if (this.#isEntryOfTable(term)) this.#visitNewValue(present(childTermsOf(term)[0]), condition);
-    else if (this.#oldEntries.has(term.expr)) this.#visitNewValue(present(childTermsOf(term)[0]), condition);
+    else if (this.#presentEntries.has(term.expr)) this.#visitNewValue(present(childTermsOf(term)[0]), condition);
     else if (!isNameOfValue(term.expr)) this.#visitOperation(term, condition);
   }
 
@@ -326,34 +338,16 @@ export class HiddenReads {
     const context = evaluator.plainContext();
     // A variable or a bound name may hold any filter of the spec.
     const others = evaluator.isFixed(set) || isListed(set, context) ? [] : this.#formulas.splice(0);
-    for (const root of [set, ...others]) {
+    // A later call of a recursion has other arguments, so each of its filters counts.
+    const visitAll = (root: Term, isInRecursion: boolean): void =>
       evaluator.traverse(root, (term, mayEnter) => {
         if (!mayEnter) this.#report(test, MAY_FAIL);
-        if (is(term, "filter") && mayTestFail(term, context)) this.#visitCondition(term, test);
+        if (!isInRecursion && isRecursiveCall(term, context.run)) visitAll(term, true);
+        if (is(term, "filter") && (isInRecursion || mayTestFail(term, context)))
+          this.#visitPartial(present(childTermsOf(term).at(-1)), test);
         return this.first === undefined;
       });
-    }
-  }
-
-  /** Only a partial operator counts, or a table that is read at the tested element. `r.a` and `s[i]` do not. */
-  #visitCondition(filter: TermOf<"filter">, test: Term): void {
-    const { names } = filter.expr.binder;
-    const isElement = ({ expr }: Term) => expr.kind === "call" && names.some((name) => name === expr.target);
-    const failing = this.#find(present(childTermsOf(filter).at(-1)), (term) =>
-      is(term, "apply")
-        ? this.#find(part(term, term.expr.key), isElement) !== undefined
-        : PARTIAL.includes(operatorOf(term.expr)) && !this.#isTotal(term, test),
-    );
-    if (failing !== undefined) this.#report(test, MAY_FAIL, failing.expr.span);
-  }
-
-  #find(root: Term, isSought: (term: Term) => boolean): Term | undefined {
-    let found: Term | undefined;
-    this.#evaluator.traverse(root, (term) => {
-      found ??= isSought(term) ? term : undefined;
-      return found === undefined;
-    });
-    return found;
+    for (const root of [set, ...others]) visitAll(root, false);
   }
 
   /** True if hidden variables cannot decide whether the node itself fails. */
@@ -367,8 +361,10 @@ export class HiddenReads {
       return [...closureOf([condition.expr], childrenOf)].some((each) => isSameTree(each, expr));
     if (expr.kind === "case") return expr.other !== undefined || !condition;
     if (expr.kind !== "native" || !["%", "\\div"].includes(expr.name)) return TOTAL.has(operatorOf(expr));
-    const divisor = this.#evaluator.resolve(part(term, present(expr.args[1])));
-    return is(divisor, "integer") ? divisor.expr.value > 0 : !condition && !this.#hiddenIn(divisor);
+    const given = present(expr.args[1]);
+    const divisor = this.#evaluator.resolve(part(term, given));
+    if (is(divisor, "integer") && isSameInEachCall(given)) return divisor.expr.value > 0;
+    return !condition && !this.#hiddenIn(divisor);
   }
 
   #visitUpdates(term: TermOf<"except">, condition: Term | undefined): void {
@@ -384,7 +380,7 @@ export class HiddenReads {
         this.#visitNewValue(part(term, key), condition);
         if (at > depth) this.#visitPartial(part(term, key), old);
       }
-      for (const entry of oldEntriesOf(update, term.expr)) this.#oldEntries.add(entry);
+      for (const entry of oldEntriesOf(update, term.expr)) this.#presentEntries.add(entry);
       const stored = { expr: update.value, scope: term.scope.with([[update.old, { kind: "term", term: old }]]) };
       const doubtful = update.path.slice(depth);
       this.#visitNewValue(stored, condition ?? (depth > 0 && doubtful.every(isField) ? undefined : term));
@@ -437,13 +433,9 @@ function isParameter(expr: Expr): boolean {
   return expr.kind === "call" && expr.target.kind === "parameter";
 }
 
-function oldEntriesOf({ path, value }: Update, { function: whole, updates }: ExprNode<"except">): readonly Expr[] {
-  // An earlier update may have added the inner key.
-  if (path.length > 1 && updates.length > 1) return [];
-  const isEntry = (expr: Expr, keys: readonly Expr[]): boolean =>
-    keys.length === 0
-      ? isSameTree(expr, whole)
-      : expr.kind === "apply" && isSameTree(expr.key, keys.at(-1)) && isEntry(expr.function, keys.slice(0, -1));
-  const prefixes = path.map((_, at) => path.slice(0, at + 1));
-  return [...closureOf([value], childrenOf)].filter((expr) => prefixes.some((keys) => isEntry(expr, keys)));
+/** A parameter has the argument of the first call of a recursion, and a name in a `LET` may stand for one. */
+function isSameInEachCall(expr: Expr): boolean {
+  if (expr.kind !== "call") return expr.kind === "integer";
+  const { target, args } = expr;
+  return args.length === 0 && (target.kind === "definition" ? !target.isInLet : target.kind !== "parameter");
 }
