@@ -17,7 +17,6 @@ import type { CheckResult, Cut } from "../engine/result.js";
 import { pacer } from "../engine/time-slices.js";
 import { languageOf } from "../languages.js";
 import { Agenda } from "./agenda.js";
-import { searchByEvents } from "./events/task.js";
 import { passedIn, withoutPassed } from "./finds.js";
 import { companyOfHangs, seekHangs } from "./hang-task.js";
 import { HuntAccount } from "./hunt-account.js";
@@ -110,7 +109,7 @@ async function seekFailure(agenda: Agenda, goesOn: () => boolean): Promise<boole
 /** The searches within bounds hardly depend on a seed, so only the first worker has them. */
 function listTasks(agenda: Agenda): readonly Row[] {
   const runs = new RandomRuns(agenda);
-  const bounded = agenda.options.isFurtherWorker ? [] : [searchByEvents(agenda), climbLadder(agenda)];
+  const ladder = agenda.options.isFurtherWorker ? undefined : climbLadder(agenda);
   const rarity: Task = {
     run: async (turn) => (await new RarityTask(agenda).run(turn)) ?? searchIfSmall(agenda, turn),
   };
@@ -118,7 +117,7 @@ function listTasks(agenda: Agenda): readonly Row[] {
   const ofHangs = WORK_OF_HANGS[companyOfHangs(agenda)];
   return [
     { name: HUNTING, role: "finding", task: rarity, share: TURN },
-    ...[runs, runs.calmRuns, ...bounded].map((task): Row => ({ name: HUNTING, role: "finding", task, share })),
+    ...[runs, runs.calmRuns, ladder].map((task): Row => ({ name: HUNTING, role: "finding", task, share })),
     { name: HUNTING, role: "finding", task: seekHangs(agenda), share: ofHangs },
   ];
 }

@@ -17,7 +17,6 @@ export const WEIGHTS = {
   /** A factor for a search that also examines the graph of its states, to refute a temporal claim early. */
   withGraph: 3,
   rung: 2,
-  events: 3,
   renumbered: 6,
   covering: 20,
   run: { steps: 3, tla: 32 },

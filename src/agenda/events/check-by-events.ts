@@ -1,6 +1,5 @@
 import { type Bounds, INVALID_BOUNDS } from "../../base/bounds.js";
 import { callError } from "../../base/call-error.js";
-import { present } from "../../base/present.js";
 import { headOf } from "../../check/build-result.js";
 import { undecidedResult } from "../../check/undecided-result.js";
 import { withRemarks } from "../../engine/remark.js";
@@ -24,13 +23,13 @@ export async function checkByEvents(agenda: Agenda, bounds: Bounds): Promise<Che
   let cut: Cut | undefined;
   while (!search.isOver && cut === undefined) {
     await search.advance();
-    const { states, steps, depth } = search.latest?.counts ?? { states: 0, steps: 0, depth: 0 };
+    const { states, steps, depth } = search.running.search.counts;
     options.onProgress?.({ states, steps, depth, queue: 0, seconds: clock.totalSeconds() });
     await pace();
     cut = search.isOver ? undefined : cutOf(agenda, states);
   }
-  const { prepared, portfolio } = present(search.running);
-  if (portfolio.isExhausted) cut = { kind: "memory" };
+  const { prepared, search: levels } = search.running;
+  if (search.isExhausted) cut = { kind: "memory" };
   const { byEvents = [], ...named } = search.bounded;
   const [rung] = byEvents;
   const isComplete = cut === undefined && rung !== undefined && (!search.hasFailed || options.continue === true);
@@ -44,13 +43,13 @@ export async function checkByEvents(agenda: Agenda, bounds: Bounds): Promise<Che
     ...open,
     ...headOf(prepared.engine),
     cut,
-    counts: search.latest?.counts ?? open.counts,
+    counts: levels.counts,
     claims: open.claims.map((claim) => (claim.status === "undecided" ? { ...claim, reason } : claim)),
     symmetry: prepared.reduction.describe(),
   });
   const result = withNewFailures(witnessed, search.failures, model);
   const hasRung = result.faults.length === 0 && (isComplete || !search.hasFailed);
-  const idle = isComplete && hasRung ? listIdle(result, rung, prepared, present(search.latest).code) : [];
+  const idle = isComplete && hasRung ? listIdle(result, rung, prepared, levels.code) : [];
   return { ...withRemarks(result, idle), bounded: { ...named, ...(hasRung && { byEvents }), isAlone: true } };
 }
 

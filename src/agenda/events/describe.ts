@@ -1,27 +1,23 @@
 import { present } from "../../base/present.js";
 import { claimOf } from "../../check/outcome/claim-outcome.js";
 import type { Bounded, Rung } from "../../engine/result.js";
-import type { Coverage } from "../../search/events/levels.js";
+import type { Coverage, Levels } from "../../search/events/levels.js";
 import type { PreparedEvents } from "./prepare.js";
 
-/* Says what complete searches by events have shown. Each word about a search comes from that search. */
+/* Says what the complete levels of a search by events have shown. */
 
 /** @param reached the `reachable` claims that have a real trace */
-export function describeCovered(
-  prepared: PreparedEvents,
-  covered: ReadonlyMap<number, Coverage>,
-  reached: readonly string[],
-): Bounded {
-  const all = [...covered.values()];
+export function describeCovered(prepared: PreparedEvents, search: Levels, reached: readonly string[]): Bounded {
+  const { plan, coverage } = search;
   const { transitions } = prepared.module.split;
   const mayReceive = (name: string): boolean =>
     transitions.some((each) => each.name === name && each.part === "deliveries");
   // A step with a `receive` is named only if it has had a branch without one.
   const events = transitions.filter(
-    ({ name, part }, at) => part === "events" && (!mayReceive(name) || all.some(({ taken }) => taken[at])),
+    ({ name, part }, at) => part === "events" && (!mayReceive(name) || coverage?.taken[at]),
   );
   return {
-    byEvents: [...covered].map(([late, coverage]) => rungOf(prepared, late, coverage, reached)),
+    byEvents: coverage ? [rungOf(prepared, plan.late, coverage, reached)] : [],
     events: [...new Set(events.flatMap((each) => each.events))],
     ...(transitions.some(({ part }) => part === "copies") && { hasCopies: true }),
   };

@@ -7,52 +7,55 @@ import { Grace } from "../../check/simulation/shortening/grace.js";
 import { finish } from "../../check/simulation/simulate.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Bounded, CheckResult, ClaimResult } from "../../engine/result.js";
-import type { Levels, Plan } from "../../search/events/levels.js";
-import { Portfolio } from "../../search/events/portfolio.js";
+import { isExhaustion } from "../../engine/time-slices.js";
+import { TooWide } from "../../search/events/event-code.js";
+import { Levels, type Plan } from "../../search/events/levels.js";
 import type { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
 import type { Find } from "../finds.js";
 import { keepFailures } from "../keep-failures.js";
-import { COSTS, WEIGHTS } from "../work.js";
 import { describeCovered, listSought } from "./describe.js";
 import { type PreparedEvents, prepareEvents } from "./prepare.js";
 import { followWay, takeFailingStep } from "./real-run.js";
 
 /*
- * Runs the searches by events of a check, and confirms what they find. They start again
+ * Runs a search by events, and confirms what it finds. It starts again
  *
  *   without symmetry     if only the eager model has an error (symmetry-reduction.ts)
  *   without a claim      if it has failed, and the check is to continue
  */
 
+interface Running {
+  readonly prepared: PreparedEvents;
+  readonly search: Levels;
+  readonly strides: Generator<void>;
+}
+
 export class EventSearch {
-  /** In the unit of agenda/work.ts. */
-  work = 0;
   isOver = false;
+  /** True if it was given up for a lack of stack or memory. */
+  isExhausted = false;
   /** Why the spec cannot be searched, as a clause. */
   refusal: string | undefined;
   failures: Find = { claims: [], faults: [], remarks: [] };
-  /** The search that has had the last turn. */
-  latest: Levels | undefined;
-  #running: { readonly prepared: PreparedEvents; readonly portfolio: Portfolio } | undefined;
-  #released: Bounded = {};
+  #running: Running | undefined;
   readonly #grace: Grace;
   #hasSymmetry: boolean | undefined;
   /** By name, the `reachable` claims whose first witness was replayed. Undefined if that has an error. */
   readonly #witnesses = new Map<string, ClaimResult | undefined>();
 
-  /** @param only see `Portfolio` */
   constructor(
     readonly model: Outline,
     readonly options: InternalOptions,
-    readonly only?: Plan,
+    readonly plan: Plan,
   ) {
     this.#hasSymmetry = options.symmetry;
     this.#grace = new Grace(options.signal, options.seconds);
     this.#start();
   }
 
-  get running() {
-    return this.#running;
+  /** Requires that there is no `refusal`. */
+  get running(): Running {
+    return present(this.#running);
   }
 
   get hasFailed(): boolean {
@@ -61,13 +64,14 @@ export class EventSearch {
 
   /** Works for a few milliseconds, unless it finds a trace. */
   async advance(): Promise<void> {
-    const { prepared, portfolio } = present(this.#running);
-    const before = portfolio.work;
-    const search = portfolio.advance();
-    this.work += WEIGHTS.events * (portfolio.work - before);
-    this.isOver = search === undefined;
-    if (search === undefined) return;
-    this.latest = search;
+    const { prepared, search, strides } = this.running;
+    try {
+      this.isOver = strides.next().done === true;
+    } catch (error) {
+      if (!(error instanceof TooWide || error instanceof WebAssembly.RuntimeError || isExhaustion(error))) throw error;
+      this.isOver = true;
+      this.isExhausted = true;
+    }
     for (const [index, number] of search.witnesses) {
       const claim = present(listSought(prepared)[index]);
       if (this.#witnesses.has(claimOf(claim, this.model).name)) continue;
@@ -84,19 +88,10 @@ export class EventSearch {
     this.#start();
   }
 
-  /** What the complete searches have shown. */
+  /** What its complete levels have shown. */
   get bounded(): Bounded {
-    if (this.#running === undefined) return this.#released;
-    const { prepared, portfolio } = this.#running;
     const reached = [...this.#witnesses].flatMap(([name, witness]) => (witness ? name : []));
-    return describeCovered(prepared, portfolio.covered, reached);
-  }
-
-  /** Drops the states of the searches, which cannot go on after that. */
-  release(): void {
-    this.#released = this.bounded;
-    this.#running = undefined;
-    this.latest = undefined;
+    return describeCovered(this.running.prepared, this.running.search, reached);
   }
 
   /** Adds the witnesses that it has found to the open claims of a result. */
@@ -107,13 +102,15 @@ export class EventSearch {
   }
 
   #start(): void {
-    const { model, options, only } = this;
+    const { model, options, plan } = this;
     const decided = this.failures.claims.map(({ name }) => name);
     const prepared = prepareEvents(model, { ...options, symmetry: this.#hasSymmetry }, decided);
-    this.work += COSTS.compiling;
     this.isOver = typeof prepared === "string";
     if (typeof prepared === "string") this.refusal = prepared;
-    else this.#running = { prepared, portfolio: new Portfolio(prepared.module, only) };
+    else {
+      const search = new Levels(prepared.module, plan);
+      this.#running = { prepared, search, strides: search.run() };
+    }
   }
 
   #addWitness(claim: number, { path, state }: InterpretedWalker<unknown>, prepared: PreparedEvents): void {

@@ -137,8 +137,8 @@ export class Ladder {
       const isOwn = listFinders(result).includes(RUN_IN_BOUNDS);
       return isOwn ? { ...witnessed, bounded: { ...this.failure?.bounded, isAlone: undefined } } : witnessed;
     }
-    const bounded = { ...result.bounded, ...this.#record() };
-    return bounded.rung || bounded.renumbered || bounded.byEvents ? { ...witnessed, bounded } : witnessed;
+    const bounded = this.#record();
+    return bounded.rung || bounded.renumbered ? { ...witnessed, bounded } : witnessed;
   }
 
   #prepare(isBeside: boolean): Ground | undefined {

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../../src/agenda/check.js";
-import { EventSearch } from "../../../src/agenda/events/event-search.js";
 import type { Bounds } from "../../../src/base/bounds.js";
 import type { InternalOptions } from "../../../src/check/options.js";
 import { lengthOf } from "../../../src/check/outcome/trace.js";
@@ -172,28 +171,9 @@ describe("it refuses", () => {
   });
 });
 
-describe("all its searches together", () => {
-  async function run(text: string, strides: number): Promise<EventSearch> {
-    const all = new EventSearch(modelOf(text), {});
-    for (let left = strides; left > 0 && !all.isOver; left--) await all.advance();
-    return all;
-  }
-
-  it("take turns although the first burst has no end", async () => {
-    const { work } = await run(
-      `spec S  channel ring of int, fifo  init { send 0 to ring }  var noise: int = 0
-       action Pass { receive n from ring  send n + 1 to ring }  action Noise { noise += 1 }`,
-      12,
-    );
-    expect(work).toBeLessThan(500_000);
-  });
-
-  it("end at a full stack, and keep their complete levels", async () => {
-    const all = await run(
-      `${LOCK} action Fire { when opened  for j in 1..200000 { either { skip } or { when j < 0 } } }`,
-      99,
-    );
-    expect([all.isOver, all.hasFailed, all.running?.portfolio.isExhausted]).toEqual([true, false, true]);
-    expect(all.bounded.byEvents?.map(({ bounds }) => bounds.events)).toEqual([1, 1, 1]);
-  });
+it("ends at a full stack, and keeps its complete levels", async () => {
+  const text = `${LOCK} action Fire { when opened  for j in 1..200000 { either { skip } or { when j < 0 } } }`;
+  const { cut, status, bounded } = await search(text, { events: 5, late: 1 });
+  expect([cut, status]).toEqual([{ kind: "memory" }, "incomplete"]);
+  expect(bounded?.byEvents?.map(({ bounds }) => bounds.events)).toEqual([1]);
 });

@@ -76,11 +76,11 @@ export async function expectTrueSentence(model: Model, bounds: Omit<Plan, "deliv
   const search = new EventSearch(model, {}, plan);
   while (!search.isOver) {
     await search.advance();
-    if ((search.latest?.states.size ?? 0) > MAX_STATES.search) return "too large";
+    if (search.running.search.states.size > MAX_STATES.search) return "too large";
   }
   if (search.hasFailed) return "find";
-  const { prepared } = present(search.running);
-  const { states, code } = present(search.latest);
+  const { prepared, search: levels } = search.running;
+  const { states, code } = levels;
   const rung = present(search.bounded.byEvents?.[0]);
   const { events = plan.events + 2, late = Infinity, deliveries = Infinity } = rung.bounds;
   const plain = searchSentence(model, rung, { events, late, deliveries });
