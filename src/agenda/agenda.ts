@@ -314,6 +314,8 @@ export class Agenda {
   amend(result: CheckResult, { isRunning = false } = {}): CheckResult {
     const joined = this.#finds.reduce<CheckResult>((each, find) => withNewFailures(each, find, this.model), result);
     if (result.cut === undefined || result.exact) return joined;
-    return this.#entries.reduce((each, { task }) => task.amend?.(each, isRunning) ?? each, joined);
+    const known: CheckResult =
+      this.facts.isEndless && joined.status !== "fails" ? { ...joined, isEndless: true } : joined;
+    return this.#entries.reduce((each, { task }) => task.amend?.(each, isRunning) ?? each, known);
   }
 }

@@ -40,6 +40,9 @@ export function explainInvalidBounds(
   return hasChannels ? undefined : `\`${name}\` is a bound for specs with channels, and this spec has none`;
 }
 
+/** Stands among the constraints of a claim that holds within the line `bounded`. No spec can declare this name. */
+export const MODEL_BOUNDS = "the bounds of the model";
+
 export const INVALID_BOUNDS = "E0655";
 
 export const KINDS_OF_BOUNDS = "bound `messages`, `numbers` and `lists`, or else `events`, `late` and `deliveries`";
@@ -66,6 +69,11 @@ export function withBound(bounds: Bounds, axis: Axis | EventBound, most: number)
   return { ...bounds, counters: { ...bounds.counters, [counterOf(axis)]: most } };
 }
 
+/** A later value of a name replaces an earlier one. */
+export function boundsFrom(written: readonly (readonly [Axis | EventBound, number])[]): Bounds {
+  return written.reduce<Bounds>((bounds, [name, most]) => withBound(bounds, name, most), {});
+}
+
 /** Returns the bounds that are written. */
 export function listAxes(bounds: Bounds): readonly Axis[] {
   const counters = Object.keys(bounds.counters ?? {}).map((name): Axis => `numbers.${name}`);
@@ -86,6 +94,11 @@ export function includesBounds(outer: Bounds, inner: Bounds): boolean {
 export function formatBounds(bounds: Bounds): string {
   const byEvents = EVENT_BOUNDS.filter((name) => bounds[name] !== undefined).map((name) => `${name}=${bounds[name]}`);
   return [...listAxes(bounds).map((axis) => `${axis}=${boundOf(bounds, axis)}`), ...byEvents].join(",");
+}
+
+/** Returns the line of a model: `bounded messages 3, numbers 2, numbers.term 4`. */
+export function formatBoundedLine(bounds: Bounds): string {
+  return `bounded ${formatBounds(bounds).replaceAll("=", " ").replaceAll(",", ", ")}`;
 }
 
 /**

@@ -1,9 +1,9 @@
-import { type Bounds, includesBounds, isByEvents } from "../base/bounds.js";
+import { isByEvents, MODEL_BOUNDS } from "../base/bounds.js";
 import type { ChosenModel, Expectation } from "../base/claims.js";
 import type { Span } from "../base/source.js";
-import { gapsOf } from "../engine/remarks/gap.js";
-import type { CheckVerdicts, ClaimResult, Rung } from "../engine/result.js";
+import type { CheckVerdicts, ClaimResult } from "../engine/result.js";
 import type { CheckOptions } from "./options.js";
+import { CUT_WITHIN_BOUNDS, findCovering } from "./outcome/accept-bounds.js";
 import { isGranted } from "./outcome/grant-holds.js";
 import { isFromLasso, lengthOf } from "./outcome/trace.js";
 import { isCutByMachine } from "./outcome/unfinished.js";
@@ -28,18 +28,17 @@ export interface ExpectationOutcome {
  *   it, a reduced check of claims about steps or behaviours passes if only that check could show a mismatch
  */
 export function compareExpectations(
-  given: CheckVerdicts,
+  result: CheckVerdicts,
   model: ChosenModel,
   unreduced?: CheckVerdicts,
 ): readonly ExpectationOutcome[] {
-  const result = asSeenByModel(given, model);
   const hasStepClaims = result.claims.some((claim) => isAboutSteps(claim) && claim.status !== "not selected");
   const isAccepted = (expected: Expectation): boolean =>
     isOfOtherReduction(expected, result, model) ||
     (mayBeUnreduced(expected, result) &&
       (unreduced === undefined
         ? hasStepClaims
-        : findMismatch(expected, { ...asSeenByModel(unreduced, model), symmetry: undefined }) === undefined));
+        : findMismatch(expected, { ...unreduced, symmetry: undefined }) === undefined));
   const written = model.expectations.map((expected) =>
     outcome(textOf(expected), expected.span, isAccepted(expected) ? undefined : findMismatch(expected, result)),
   );
@@ -47,39 +46,12 @@ export function compareExpectations(
   return [...written, ...all, ...listRefutedProofs(result, model), ...implicitExpectations(result, model)];
 }
 
-const WITHIN_BOUNDS = "only states within the bounds of the model were visited";
-const CUT_OFF = "the search was cut off before it had covered the bounds of the model";
-
-/** Returns the complete searches that have covered all runs within the bounds that a model names. */
-function listCovering({ bounded = {} }: CheckVerdicts, named: Bounds): Rung[] {
-  const { rung = [], renumbered = [], byEvents = [] } = bounded;
-  return [rung, renumbered, byEvents].flat().filter(({ bounds }) => includesBounds(bounds, named));
-}
-
-/** In a model with bounds, `holds` expects that a search covers them and the claim. None checks an inductive step. */
-export function asSeenByModel<R extends CheckVerdicts>(result: R, model: ChosenModel | undefined): R {
-  if (model?.bounds === undefined) return result;
-  const covering = listCovering(result, model.bounds);
-  const claims = result.claims.map((claim): ClaimResult => {
-    if (claim.status !== "undecided" || claim.kind === "inductive invariant") return claim;
-    const [gap] = gapsOf(claim.name, result.gaps);
-    if (gap !== undefined) return { ...claim, reason: gap.reason };
-    const search = covering.find(({ claims, loops }) => [...claims, ...loops].includes(claim.name));
-    if (search === undefined) return result.cut ? { ...claim, reason: CUT_OFF } : claim;
-    const { within = [] } = search;
-    return { ...claim, status: within.length === 0 ? "holds" : "holds within", within, reason: WITHIN_BOUNDS };
-  });
-  // Otherwise the counts are those of another search.
-  const hasCounts = covering.length > 0 && result.bounded?.isAlone === true && result.cut === undefined;
-  return { ...result, claims, exact: result.exact || hasCounts };
-}
-
 /** True if a limit of the caller has left runs within the bounds of a model unsearched. */
 function isCutWithinBounds(result: CheckVerdicts, { bounds }: ChosenModel): boolean {
   const { cut, bounded } = result;
   // If the bounds cut nothing, a test can end at its answer. It then lists the errors as undecided.
   const mayBeAtAnswer = cut?.kind === "max-states" && !bounded?.isAlone;
-  return bounds !== undefined && cut !== undefined && !mayBeAtAnswer && listCovering(result, bounds).length === 0;
+  return bounds !== undefined && cut !== undefined && !mayBeAtAnswer && !findCovering(result, bounds);
 }
 
 /** Returns a sentence for each expectation that the result does not meet. */
@@ -118,8 +90,7 @@ function listRefutedProofs(result: CheckVerdicts, { proofs = [] }: ChosenModel):
 }
 
 /** Returns the options of the check without symmetry that some expectations need; undefined if none does. */
-export function unreducedOptions(given: CheckVerdicts, model: ChosenModel): CheckOptions | undefined {
-  const result = asSeenByModel(given, model);
+export function unreducedOptions(result: CheckVerdicts, model: ChosenModel): CheckOptions | undefined {
   const open = model.expectations.filter((expected) => mayBeUnreduced(expected, result));
   if (open.length === 0) return undefined;
   const claims = open.flatMap((expected) => (expected.kind === "fails" ? [expected.claim] : []));
@@ -197,8 +168,9 @@ function deadlockIn({ claims }: CheckVerdicts): ClaimResult | undefined {
 function checkHolds(within: readonly string[], claim: ClaimResult | undefined): string | undefined {
   if (claim?.status === "holds") return undefined;
   if (claim?.status !== "holds within") return describeOutcome(claim);
-  if (within.length > 0 && claim.within.every((name) => within.includes(name))) return undefined;
-  const names = claim.within.join(" and ");
+  const constraints = claim.within.filter((name) => name !== MODEL_BOUNDS);
+  if (constraints.every((name) => within.includes(name))) return undefined;
+  const names = constraints.join(" and ");
   return `it holds within ${names} only: write \`holds ${claim.name} within ${names}\``;
 }
 
@@ -261,7 +233,7 @@ function implicitExpectations(result: CheckVerdicts, model: ChosenModel): Expect
   const isAllowed = expectsOnlyProofs(model) || expectsDeadlock;
   // In any other model, the open deadlock shows such a cut.
   if (expectsDeadlock && errors.length === 0 && isCutWithinBounds(result, model))
-    return [outcome("no error of the spec", undefined, CUT_OFF)];
+    return [outcome("no error of the spec", undefined, CUT_WITHIN_BOUNDS)];
   // A search by events checks no deadlock. If it was cut off, this outcome keeps the model from passing.
   const isLeftOut = isByEvents(model.bounds ?? {}) && result.cut === undefined && deadlock?.status === "undecided";
   const isUnchecked = isLeftOut || (result.language === "tla" && deadlock?.status === "not selected");

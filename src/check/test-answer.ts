@@ -18,8 +18,8 @@ export function compareModel(result: CheckResult, tested: ChosenModel, unreduced
 
 /** True if the result contradicts no expectation, but leaves some undecided. No longer search would decide them. */
 export function isOpenByGaps(result: CheckResult, tested: ChosenModel): boolean {
-  // A constraint, a sample or the lack of an initial state leaves a claim undecided without a gap.
-  const hasEnded = result.status === "incomplete" && result.cut === undefined && tested.bounds === undefined;
+  // A constraint, a bound, a sample or the lack of an initial state leaves a claim undecided without a gap.
+  const hasEnded = result.status === "incomplete" && result.cut === undefined;
   if (!(hasEnded || result.gaps) || hasSurprise(result, tested)) return false;
   const outcomes = compareExpectations(result, tested);
   const isOpen = (name: string): boolean => {

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from "commander";
-import { type Axis, type Bounds, type EventBound, withBound } from "../base/bounds.js";
+import { type Axis, type Bounds, boundsFrom, type EventBound } from "../base/bounds.js";
 import { limits } from "../base/limits.js";
 import { constantTwice, malformedConstant } from "../node/errors.js";
 import { MIN_MEMORY } from "../node/free-memory.js";
@@ -23,10 +23,7 @@ export function parseBounds(text: string): Bounds {
     );
   const names = new Set(pairs.map(([, name]) => name));
   if (!names.has(undefined) && names.size === pairs.length)
-    return pairs.reduce<Bounds>(
-      (bounds, [, name, most]) => withBound(bounds, name as Axis | EventBound, Number(most)),
-      {},
-    );
+    return boundsFrom(pairs.map(([, name, most]) => [name as Axis | EventBound, Number(most)]));
   const order = text.includes("=") ? "" : " Write the file before `--bounded`.";
   const examples = "messages=3,numbers=2,lists=1 or events=7,late=0";
   throw new InvalidArgumentError(`It must be like ${examples}, with each name at most once.${order}`);

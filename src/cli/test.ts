@@ -7,7 +7,7 @@ import { compareConfig, expectsOneFailure, joinPastFailure, optionsPastFailure }
 import { listErrors } from "../check/decide/checks.js";
 import { decide } from "../check/decide/decide.js";
 import type { Way } from "../check/decide/way.js";
-import { asSeenByModel, expectsOnlyProofs, listSkippedCounts, unreducedOptions } from "../check/expectations.js";
+import { expectsOnlyProofs, listSkippedCounts, unreducedOptions } from "../check/expectations.js";
 import { type OtherModel, withoutTakenElsewhere } from "../check/further/taken-elsewhere.js";
 import type { InternalOptions } from "../check/options.js";
 import { isCutByMachine } from "../check/outcome/unfinished.js";
@@ -493,9 +493,9 @@ async function runSearch(
   const isInterrupted = isStopped(signal) && last.cut?.kind !== "time" && !(chosen && hasSurprise(result, chosen));
   const shown =
     end === undefined ? await withoutTakenElsewhere(result, others, { signal, symmetry, engine, seconds }) : result;
-  const remarks = listTestRemarks(asSeenByModel(shown, chosen), model.source, warnings);
+  const remarks = listTestRemarks(shown, model.source, warnings);
   const ofMemory = listExpectedBounds(result, chosen).includes(MEMORY) ? [] : formatMemoryBoundLines(result);
-  const isWithinBounds = result.bounded?.isAlone && result.status === "incomplete" && failures.length === 0;
+  const isWithinBounds = result.bounded?.isAlone && result.status !== "fails" && failures.length === 0;
   const boundLines = [...ofMemory, ...(isWithinBounds ? ["Only the runs within its bounds were checked."] : [])];
   const counts = shownCountsOf(result);
   const isOpen = (name: string): boolean =>

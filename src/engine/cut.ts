@@ -19,6 +19,8 @@ export type Cut =
   /** `reason`: why a job has failed, or a file of the store cannot be used, as a clause. */
   | { readonly kind: "cluster"; readonly reason: string }
   | { readonly kind: "interrupted" }
+  /** The search is proved to have no end, and has had its budget of work. */
+  | { readonly kind: "endless" }
   /** The spec has stopped the search, by `TLCSet("exit", TRUE)`. `isAccepted`: its postconditions accept a log. */
   | { readonly kind: "exit"; readonly isAccepted?: boolean | undefined };
 

@@ -11,6 +11,8 @@ export interface ProofJob {
   readonly options: Omit<ProverOptions, "onProgress">;
   /** The `Date.now()` from which the time limit counts. */
   readonly startTime: number;
+  /** True to answer only whether the prover accepts the spec, and one of `options.claims`. */
+  readonly isTrial?: boolean;
   /** For the command in the hint of a refusal. */
   readonly typed?: readonly TypedOption[];
 }
@@ -19,6 +21,7 @@ export interface ProofJob {
 export type ProofAnswer =
   | { readonly kind: "result"; readonly result: ProofResult }
   | { readonly kind: "refused"; readonly diagnostics: readonly Diagnostic[] }
+  | { readonly kind: "accepted" }
   | { readonly kind: "no solver" };
 
 export type ProofMessage = ProofAnswer | { readonly kind: "progress"; readonly progress: ProofProgress };

@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { parentPort, workerData } from "node:worker_threads";
 import { useOptions } from "../base/advised-command.js";
+import { isAccepted } from "../prove/acceptance.js";
 import { ProofRefused } from "../prove/problem.js";
 import { prove } from "../prove/prove.js";
 import type { ProofProgress } from "../prove/result.js";
@@ -15,8 +16,10 @@ Object.assign(globalThis, { gc: collectGarbage });
 
 const send = (message: ProofMessage): void => parentPort?.postMessage(message);
 
-async function answer({ input, options, startTime, typed = [] }: ProofJob): Promise<ProofAnswer> {
+async function answer({ input, options, startTime, isTrial, typed = [] }: ProofJob): Promise<ProofAnswer> {
   useOptions(() => typed);
+  if (isTrial && !("config" in input))
+    return isAccepted(input, options.claims ?? []) ? { kind: "accepted" } : { kind: "refused", diagnostics: [] };
   const solver = await loadZ3();
   if (solver === undefined) return { kind: "no solver" };
   const onProgress = (progress: ProofProgress): void => send({ kind: "progress", progress });

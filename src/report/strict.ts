@@ -22,7 +22,7 @@ export function isDoubt({ code }: Diagnostic): boolean {
 export function strictStatusOfCheck(result: CheckResult, warnings: readonly Warning[], accepting = ""): Status {
   const statuses = [result.status, strictStatusOf(listUnaccepted(remarksOf(result, warnings), accepting))];
   if (statuses.includes("fails")) return "fails";
-  const isBounded = result.claims.some(({ within }) => within.length > 0);
+  const isBounded = result.bounded?.isAlone || result.claims.some(({ within }) => within.length > 0);
   return isBounded || statuses.includes("incomplete") ? "incomplete" : "holds";
 }
 
@@ -43,8 +43,9 @@ export function formatStrictLines(
   const verb = failures.length > 1 || count > 1 ? "count" : "counts";
   if (failures.length > 0) return [`${style.bad("Strict")}: ${joinWords(failures)} ${verb} as a failure.`];
   const isOpen = strictStatusOf(remarks) === "incomplete";
-  if (!isOpen && result.counts.outside === 0) return [];
-  const cause = isOpen ? "an undecided finding" : "a pass within a constraint";
+  const isWithinBounds = result.bounded?.isAlone && result.status === "holds";
+  if (!isOpen && !isWithinBounds && result.counts.outside === 0) return [];
+  const cause = isOpen ? "an undecided finding" : `a pass within ${isWithinBounds ? "bounds" : "a constraint"}`;
   return [`${style.caution("Strict")}: ${cause} counts as incomplete.`];
 }
 

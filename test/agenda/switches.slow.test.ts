@@ -13,7 +13,7 @@ import { modelOf } from "../support/spec.js";
 
 afterEach(() => void vi.unstubAllEnvs().restoreAllMocks());
 
-const SEARCHES = ["random-runs", "calm-runs", "rarity", "events", "ladder"];
+const SEARCHES = ["random-runs", "calm-runs", "rarity", "ladder"];
 
 const leaveOnly = (search?: string) => vi.stubEnv("EVERYSTEP_OFF", SEARCHES.filter((each) => each !== search).join());
 
@@ -42,14 +42,13 @@ it.each([
   ["random-runs", "a random run"],
   ["calm-runs", "a random run"],
   ["rarity", "a guided search"],
-  ["events", "a run of the search by events"],
   ["ladder", "a run within bounds"],
 ])("without the other searches, %s has the find", async (search, finder) => {
   leaveOnly(search);
   expect(await finderOfCheck()).toBe(finder);
 });
 
-it("without all five, nothing is found", async () => {
+it("without all four, nothing is found", async () => {
   leaveOnly();
   expect(await finderOfCheck()).toBeUndefined();
 });

@@ -67,7 +67,7 @@ describe("the release 6cf72bf3", () => {
     ["events_failure", ["csv", "--column", "4710 + size(won[1] intersect won[2])"], ",4711"],
     ["interned_failure", ["csv", "--column", "4707 + Len(filed)"], ",4711"],
     ["refused", ["text"], "Win(1) is not enabled"],
-    ["events", ["text"], "--bounded=events=4,late=1"],
+    ["events", ["text"], "at most 4 events, each with at most 1 message in flight"],
   ])("has a run %s that is shown as %j", (name, format, word) => {
     const { status, stdout } = everystep(["trace", join(here, `6cf72bf3/runs/${name}.run`), "--format", ...format]);
     expect([status, stdout.includes(word)]).toEqual([0, true]);

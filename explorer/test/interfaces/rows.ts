@@ -23,10 +23,12 @@ export interface Row {
 
 const STEP = "action Step { on := not on }";
 
-function steps(claims: string, { step = STEP, model = "m", others = {} } = {}): Row["files"] {
+function steps(claims: string, { step = STEP, model = "m", bounds = "", others = {} } = {}): Row["files"] {
   const text = `spec M\nvar on: bool = false\n// @answer\n${step}\n${claims}\n`;
-  return { "m.steps": `${text}model ${model} { holds Safe }\nrun r { Step }\n`, ...others };
+  return { "m.steps": `${text}model ${model} { ${bounds}holds Safe }\nrun r { Step }\n`, ...others };
 }
+
+const COUNTING = { step: "fair action Step { on := not on  n += 1 }", bounds: "bounded numbers 3  " };
 
 const FLIPS = "VARIABLE on\nStep == on' = ~on\nSpec == on = FALSE /\\ [][Step]_on";
 const TYPED = "Safe == on \\in BOOLEAN";
@@ -87,6 +89,16 @@ export const ROWS: readonly Row[] = [
     files: steps("var n: 0..3 = 0\nconstraint Few: n < 2\nproperty Safe: eventually n == 9", {
       step: "fair action Step { on := not on  n := min(n + 1, 3) }",
     }),
+  },
+  {
+    name: "steps: accepted bounds",
+    kind: "right",
+    files: steps("var n: int = 0\ninvariant Safe: n >= 0", COUNTING),
+  },
+  {
+    name: "steps: a property that the bounds do not test",
+    kind: "search",
+    files: steps("var n: int = 0\nproperty Safe: eventually n * n == 2", COUNTING),
   },
   {
     name: "steps: no initial state",

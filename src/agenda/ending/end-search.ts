@@ -5,6 +5,7 @@ import { finish } from "../../check/simulation/simulate.js";
 import { isTemporal } from "../../check/temporal/check-temporal.js";
 import { hasAllTraces, isAnswered } from "../../check/test-answer.js";
 import { undecidedResult } from "../../check/undecided-result.js";
+import { withRemarks } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import type { Agenda } from "../agenda.js";
@@ -12,12 +13,12 @@ import type { Attempts } from "../renumbering/attempts.js";
 import { endlessVariantOf } from "../renumbering/trial.js";
 import { prepareWalkers, type Walkers } from "../runs/walks.js";
 import type { Task, Turn } from "../task.js";
-import { SHORTENING } from "../work.js";
+import { ENDLESS_BUDGET, SHORTENING } from "../work.js";
 import { seekEndlessRun } from "./endless-run.js";
 
 /*
- * Three tasks that end a search whose answer is known, if it would never end by itself. A finite search goes on, and
- * keeps its counts and its shortest trace.
+ * The tasks that end a search which would never end by itself, once its answer is known or its budget is spent. A
+ * finite search goes on, and keeps its counts and its shortest trace.
  */
 
 /** The first attempts of renumbering come before this, and may decide all claims. A deep search has large states. */
@@ -111,6 +112,26 @@ export function endAtAnswer({ model, options }: Agenda, attempts: Attempts): Tas
       if (start.cut?.kind === "max-states" && isAnswered(start, tested)) return start;
     }
     return undefined;
+  };
+  return { run };
+}
+
+/** Stops a check that is proved endless, unless the user has said how long it takes. Any other reports, and goes on. */
+export function endAtBudget({ model, options }: Agenda): Task | undefined {
+  const { maySeekBugs, tested, seconds, keeper, from, endlessBudget = ENDLESS_BUDGET } = options;
+  const isPlanned = isLimited(options) || (seconds ?? keeper ?? from) !== undefined;
+  if (!maySeekBugs || tested || isPlanned) return undefined;
+  const run = async (turn: Turn): Promise<CheckResult | undefined> => {
+    const { facts } = turn;
+    const resultSoFar = () => withRemarks(turn.first.result(), turn.first.findGrowth());
+    // A find gets its turns for a shorter trace.
+    const isDue = (): boolean =>
+      turn.work >= endlessBudget && !facts.isDeciding && facts.hasFailure === facts.isShortened;
+    if (!(await turn.until(isDue))) return undefined;
+    facts.isEndless ||= endlessVariantOf(model, options.claims) !== undefined;
+    if (!facts.isEndless && !facts.hasFailure) await options.onNoVerdict?.(turn.report(resultSoFar()), model);
+    if (!(await turn.until(() => facts.isEndless && isDue()))) return undefined;
+    return { ...resultSoFar(), cut: { kind: "endless" } };
   };
   return { run };
 }

@@ -166,7 +166,9 @@ export class Ladder {
     const { numbers, counters, ...others } = ground.rungs.lowest;
     const cutting = plain.rung?.bounds ?? {};
     const isDue = plain.work >= WORK_BEFORE_VARIANT && hasNumbers(cutting) && cutting.messages !== undefined;
-    if (isDue && !this.#hasSoughtVariant && !plain.isSingle) {
+    // A model with the bounds of a renumbered rung would leave the instants between ticks uncovered.
+    const isOfUse = !plain.isSingle && !(ground.isBeside && this.model.time);
+    if (isDue && !this.#hasSoughtVariant && isOfUse) {
       const variant = this.#variant();
       this.#renumbered = variant && new Climb(ground, others, false, variant);
       return;

@@ -1,8 +1,9 @@
 import { withinStack } from "../../base/limits.js";
 import type { Span } from "../../base/source.js";
 import { lineAt } from "../../base/sources/locate.js";
-import type { StampRefusal, StampVariant } from "../../engine/language.js";
+import type { StampObstacle, StampRefusal, StampVariant } from "../../engine/language.js";
 import { listRemarks, subjectOf } from "../../engine/remark.js";
+import type { ObstacleLine } from "../../engine/remarks/renumbering-attempt.js";
 import type { CheckResult, RenumberingAttempt } from "../../engine/result.js";
 import type { Attempts } from "./attempts.js";
 import { isOpen, joinClaims } from "./join.js";
@@ -41,7 +42,10 @@ export function withAttempt(result: CheckResult, attempts: Attempts, isRunning: 
   const partial = withPartialVerdict(result, attempts);
   if (partial !== undefined) return partial;
   const renumberingAttempt = attempts.isExamined ? recordOf(result, attempts, isRunning) : undefined;
-  return renumberingAttempt ? { ...result, renumberingAttempt } : result;
+  const isEndless = attempts.trials.some(
+    ({ made }) => listFilling(made).length > 0 || variantOf(made, attempts)?.proveEndless(0),
+  );
+  return { ...result, ...(renumberingAttempt && { renumberingAttempt }), ...(isEndless && { isEndless }) };
 }
 
 function needsRecord({ cut, exact, status, walks }: CheckResult): boolean {
@@ -81,9 +85,15 @@ function recordOf(result: CheckResult, attempts: Attempts, isRunning: boolean): 
   const endless = variant?.proveEndless(0);
   const growing = (among: readonly string[] = []) =>
     among.filter((name) => [noted, endless, channels].some((names) => names?.includes(name)));
-  for (const { variables, reason, span, isOfChannels } of listRefusals(made, attempts))
-    if (growing(variables).length > 0)
-      return { ...refusedAt(span, reason, attempts), variables: growing(variables), ...(isOfChannels && ofChannels) };
+  const listBlocking = (each: Made) =>
+    listRefusals(each, attempts).filter(({ variables }) => growing(variables).length > 0);
+  const [refusal] = listBlocking(made);
+  if (refusal !== undefined) {
+    // A variant that a channel rules out has not looked at the numbers.
+    const ofNumbers = made && "reason" in made && made.isOfChannels ? listBlocking(attempts.trials[0]?.made) : [];
+    const refused = refusedAtAll([...listBlocking(made), ...ofNumbers], attempts);
+    return { ...refused, variables: growing(refusal.variables), ...(refusal.isOfChannels && ofChannels) };
+  }
   if (endless === undefined) {
     const variables = growing(variant?.variables);
     // Without random runs, a finite spec seems to grow too.
@@ -121,13 +131,22 @@ function refusedAt({ start }: Span, reason: string, { model }: Attempts): Outcom
   return { outcome: "refused", obstacle: { ...lineAt(model.source, start), reason } };
 }
 
+/** Lists each line once. */
+function refusedAtAll(found: readonly StampObstacle[], { model }: Attempts): Outcome {
+  const lines = found.map(({ span, reason }) => ({ ...lineAt(model.source, span.start), reason }));
+  const isFirst = ({ line, file }: ObstacleLine, at: number): boolean =>
+    lines.findIndex((each) => each.line === line && each.file === file) === at;
+  const [obstacle, ...furtherObstacles] = lines.filter(isFirst);
+  return { outcome: "refused", obstacle, ...(furtherObstacles.length > 0 && { furtherObstacles }) };
+}
+
 function obstacleToSets(attempts: Attempts): Pick<Outcome, "obstacle"> {
   const made = attempts.trials.find((trial) => trial.made?.hasSets)?.made;
   return made && "reason" in made ? { obstacle: refusedAt(made.span, made.reason, attempts).obstacle } : {};
 }
 
 /** Requires a spec that is shown to be endless. */
-function outcomeOf({ cut }: CheckResult, attempts: Attempts, isRunning: boolean): Outcome | undefined {
+function outcomeOf({ cut, seconds: spent }: CheckResult, attempts: Attempts, isRunning: boolean): Outcome | undefined {
   const { model, last, isFar } = attempts;
   const option = switchOf(attempts);
   if (option !== undefined) return { outcome: "switched off", option };
@@ -145,10 +164,10 @@ function outcomeOf({ cut }: CheckResult, attempts: Attempts, isRunning: boolean)
   if (isRunning) return { outcome: "running", states };
   // An attempt from a checkpoint may have had a longer limit.
   const had = found?.cut?.kind === "time" ? found.cut.seconds : undefined;
-  const limit = Math.max(had ?? 0, cut?.kind === "time" ? cut.seconds : 0);
+  const limit = Math.max(had ?? 0, cut?.kind === "time" ? cut.seconds : 0, cut?.kind === "endless" ? spent : 0);
   const seconds = Math.max(MORE_TIME.minSeconds, Math.ceil(MORE_TIME.factor * limit));
   if (isFar)
     return { outcome: "too large", states, ...obstacleToSets(attempts), ...(had !== undefined && { seconds }) };
-  if (cut?.kind === "time") return { outcome: "out of time", states, seconds };
+  if (cut?.kind === "time" || cut?.kind === "endless") return { outcome: "out of time", states, seconds };
   return cut?.kind === "interrupted" ? { outcome: "out of time", states } : undefined;
 }

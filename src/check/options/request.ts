@@ -54,6 +54,8 @@ export interface Request extends PublicRequest {
   readonly hasOtherValues?: boolean | undefined;
   /** True for the searches for bugs beside a long search, and for random runs after a cut-off. */
   readonly maySeekBugs?: boolean | undefined;
+  /** Replaces `ENDLESS_BUDGET`, for tests. */
+  readonly endlessBudget?: number | undefined;
   /** Stops the search like an interrupt, soon after it has taken more steps. */
   readonly maxSteps?: number | undefined;
   /** Gives a further search a budget of work, relative to that of its first so many states. See `WorkBudget`. */

@@ -74,6 +74,8 @@ export interface Listeners {
   readonly onInterim?: ((interim: CheckResult, model: Outline) => void) | undefined;
   /** Called with the failures that other searches have found, if the first one goes on after them. */
   readonly onGoingOn?: ((failed: CheckResult, model: Outline) => void) | undefined;
+  /** Called once with the result so far, if a check goes on where an endless one stops. The check waits for it. */
+  readonly onNoVerdict?: ((soFar: CheckResult, model: Outline) => Promise<void>) | undefined;
   /** Called after each complete search within bounds. */
   readonly onRung?: ((bounded: Bounded) => void) | undefined;
   /** Receives every violation of a safety claim. The reference interpreter then searches. */

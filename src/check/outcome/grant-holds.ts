@@ -1,8 +1,9 @@
+import { MODEL_BOUNDS } from "../../base/bounds.js";
 import type { Engine } from "../../engine/engine.js";
 import type { InexactView } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import { type Gap, gapsOf } from "../../engine/remarks/gap.js";
-import type { CheckResult, ClaimResult, Status, Trace } from "../../engine/result.js";
+import type { CheckResult, ClaimResult, Rung, Status, Trace } from "../../engine/result.js";
 import type { SearchResult } from "./search-result.js";
 
 /*
@@ -59,13 +60,24 @@ interface Image {
   readonly gaps: readonly Gap[];
 }
 
+/** A complete search of all runs within the bounds that a model has accepted. See docs/internals/ladder.md. */
+interface AcceptedRung {
+  readonly of: "rung";
+  readonly rung: Rung;
+  readonly claim: Pick<ClaimResult, "kind" | "name" | "reason">;
+  /** Those that concern the claim. */
+  readonly gaps: readonly Gap[];
+}
+
 /** A `reachable` needs only a trace of the spec itself. */
-export type Evidence = Coverage | Image | { readonly of: "witness"; readonly trace: Trace };
+export type Evidence = Coverage | Image | AcceptedRung | { readonly of: "witness"; readonly trace: Trace };
 
 /** Returns *holds* if the evidence suffices, and otherwise the reason why the claim is undecided. */
 export function grantHolds(evidence: Evidence): Granted | Withheld {
   const reason = findGap(evidence);
   if (reason !== undefined) return { status: "undecided", reason };
+  if (evidence.of === "rung")
+    return { status: "holds within", within: [...(evidence.rung.within ?? []), MODEL_BOUNDS] } as unknown as Granted;
   const within = "assumed" in evidence ? evidence.assumed : [];
   if (evidence.of === "behaviours" && within.length > 0) {
     const outside = `no behaviour inside ${within.join(" and ")} violates it, but others continue outside`;
@@ -78,6 +90,7 @@ export function grantHolds(evidence: Evidence): Granted | Withheld {
 function findGap(evidence: Evidence): string | undefined {
   if (evidence.of === "witness") return evidence.trace.states.length > 0 ? undefined : "no trace leads to it";
   if (evidence.of === "renumbering") return findGapOfImage(evidence);
+  if (evidence.of === "rung") return findGapOfRung(evidence);
   const { of, assumed } = evidence;
   const constraints = assumed.join(" and ");
   if (!evidence.isComplete) return `not every ${of === "induction" ? "type-correct " : ""}state was visited`;
@@ -101,6 +114,13 @@ function findGapOfImage({ found, position, isPreserved, isEndless, gaps }: Image
   // An error ends its branch, so the states behind it are missing.
   if (!found.exact || found.faults.length > 0 || found.counts.outside > 0) return "not every image was visited";
   return found.claims[position]?.status === "holds" ? undefined : "it does not hold after renumbering";
+}
+
+/** A rung checks an inductive invariant as a plain one. */
+function findGapOfRung({ rung, claim: { kind, name, reason }, gaps }: AcceptedRung): string | undefined {
+  if (gaps[0] !== undefined) return gaps[0].reason;
+  if (kind !== "inductive invariant" && [...rung.claims, ...rung.loops].includes(name)) return undefined;
+  return reason ?? "the search within the bounds has not tested it";
 }
 
 /** Returns what a search has covered of a claim. Without one, it is about deadlock and errors. */

@@ -153,7 +153,7 @@ export interface StampVariant {
   readonly transfers?: readonly string[];
   /** True if a step of `model` can change the state although its real step stutters. That can hide a busy wait. */
   readonly addsMoves: boolean;
-  /** The numbers without a bound that keep their values. If one of them grows, `model` is endless too. */
+  /** Why some numbers without a bound keep their values. If one of them grows, `model` is endless too. */
   readonly kept: readonly StampRefusal[];
   /**
    * Seeks steps of `real` that can be repeated for ever, with ever larger stamps or mailboxes. Returns the variables
@@ -178,6 +178,6 @@ export interface StampRefusal extends StampObstacle {
   readonly isOfChannels?: boolean;
   /** True if they cannot be sets of messages. */
   readonly hasSets?: boolean;
-  /** If no variant is made, the refusals of further variables. */
+  /** If no variant is made, the further obstacles, also of other variables. */
   readonly others?: readonly StampRefusal[];
 }

@@ -56,6 +56,8 @@ export function describeCut(cut: Cut): string {
       return `cut off because ${cut.reason}`;
     case "interrupted":
       return "interrupted";
+    case "endless":
+      return "stopped because the spec has infinitely many states";
     case "exit":
       return "stopped by the spec";
   }

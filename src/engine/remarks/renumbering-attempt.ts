@@ -1,5 +1,13 @@
 import type { Count } from "../datum.js";
 
+export interface ObstacleLine {
+  readonly line: Count;
+  /** The name of the file that has the line, if it is an imported one. */
+  readonly file?: string | undefined;
+  /** A clause. */
+  readonly reason: string;
+}
+
 export interface RenumberingAttempt {
   /**
    * - `refused`: the text at `obstacle` needs the true values. `claims` hold in the variant, and so in the spec.
@@ -19,8 +27,9 @@ export interface RenumberingAttempt {
   readonly hasSets?: boolean | undefined;
   /** The names of the variants that were searched. The outcome is that of the latest search. */
   readonly variants?: readonly string[] | undefined;
-  /** `file`: the name of the file that has the line, if it is an imported one. `reason` is a clause. */
-  readonly obstacle?: { readonly line: Count; readonly file?: string | undefined; readonly reason: string } | undefined;
+  readonly obstacle?: ObstacleLine | undefined;
+  /** If it is `refused`: the later lines that need the true values too. */
+  readonly furtherObstacles?: readonly ObstacleLine[] | undefined;
   /** `expected count`: the model expects a number of states or steps. */
   readonly option?: "max-states" | "max-depth" | "expected count" | undefined;
   readonly states?: Count | undefined;

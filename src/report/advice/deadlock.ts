@@ -78,8 +78,9 @@ function formatLadder(isPage: boolean): string {
 }
 
 function describeBound(guard: string, isPage: boolean): Suggestion {
-  const cause = `The bound ${quote(guard)} ends this run: without it, a step would be enabled.`;
-  const text = `${cause} If it only bounds the search, remove it and ${formatLadder(isPage)}.`;
+  const cause = `The condition ${quote(guard)} ends this run, and no step can make it true again.`;
+  const ofDesign = "If the real system waits there too, keep it.";
+  const text = `${cause} ${ofDesign} If it only bounds the search, remove it and ${formatLadder(isPage)}.`;
   return { text, followUp: { kind: "bounds" } };
 }
 

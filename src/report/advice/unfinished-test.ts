@@ -1,4 +1,4 @@
-import { DIMENSIONS, EVENT_BOUNDS } from "../../base/bounds.js";
+import { DIMENSIONS, formatBoundedLine } from "../../base/bounds.js";
 import type { ChosenModel } from "../../base/claims.js";
 import { isFound } from "../../check/test-answer.js";
 import type { Outline } from "../../engine/outline.js";
@@ -7,7 +7,7 @@ import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { languageOf } from "../../languages.js";
 import { joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
-import { listDescribed } from "../remarks/coverage.js";
+import { findDescribed } from "../remarks/described-search.js";
 import { listFaults } from "../runtime-errors.js";
 
 /** Returns clauses on what the search of a test has found, what it still searches for, and how to give it an end. */
@@ -33,11 +33,8 @@ export function describeUnfinishedTest(result: CheckResult, model: Outline, test
 
 /** Names only the bounds of a search that has ended. */
 function describeBound(result: CheckResult, model: Outline): string {
-  const [best] = listDescribed(result);
-  const measured = [...DIMENSIONS, ...EVENT_BOUNDS].flatMap((name) =>
-    best?.bounds[name] === undefined ? [] : `${name} ${best.bounds[name]}`,
-  );
-  if (measured.length > 0) return `the line \`bounded ${measured.join(", ")}\`. Runs beyond it stay unchecked`;
+  const search = findDescribed(result);
+  if (search !== undefined) return `the line \`${formatBoundedLine(search.bounds)}\`. Runs beyond it stay unchecked`;
   const lowest = languageOf(model).bounding?.rungs(model).lowest ?? {};
   const names = DIMENSIONS.filter((name) => lowest[name] !== undefined).map((name) => `${name} N`);
   return names.length === 0 ? "a constraint" : `a line \`bounded ${names.join(", ")}\`, with a number for each N`;

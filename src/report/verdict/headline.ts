@@ -1,3 +1,4 @@
+import { MODEL_BOUNDS } from "../../base/bounds.js";
 import type { Source } from "../../base/source.js";
 import type { Decided } from "../../check/decide/decision.js";
 import { hasFinder, listFinders } from "../../check/outcome/trace.js";
@@ -46,16 +47,17 @@ export interface HeadlineOptions {
   readonly source?: Source | undefined;
 }
 
-/** True if the clock or the user has ended the first search in its course. */
+/** True if the clock, the user or a proof of endlessness has ended the first search in its course. */
 export function hasCountsInHeadline(result: CheckResult): boolean {
   const { status, cut, exact, isCutAmongInitial, bounded, renumbering, claims } = result;
-  const isStopped = cut?.kind === "time" || cut?.kind === "interrupted";
+  const isStopped = cut?.kind === "time" || cut?.kind === "interrupted" || cut?.kind === "endless";
   const hasOtherCounts = exact || isCutAmongInitial || bounded?.isAlone || renumbering || claims.some(isWalk);
   return status === "incomplete" && isStopped && !hasOtherCounts;
 }
 
 function formatCutWithCounts({ cut, counts, seconds }: CheckResult): string {
-  const reason = cut?.kind === "time" ? formatCutReason(cut) : `interrupted after ${formatDuration(seconds)}`;
+  const cause = cut?.kind === "endless" ? "the spec has infinitely many states. The search stopped" : "interrupted";
+  const reason = cut?.kind === "time" ? formatCutReason(cut) : `${cause} after ${formatDuration(seconds)}`;
   return `${reason}, at ${pluralize(counts.states, "state")} and depth ${groupDigits(counts.depth)}`;
 }
 
@@ -165,7 +167,7 @@ function formatStatus(result: CheckResult, style: Style, { isExpected, isBrief }
       return cut === undefined || hasFinder(result) ? fails : `${fails} The search was ${cut}.`;
     }
     case "incomplete": {
-      if (cut === undefined && result.bounded)
+      if (cut === undefined && result.bounded && !result.claims.some(({ within }) => within.includes(MODEL_BOUNDS)))
         return `${style.caution(style.strong("Incomplete"))}: only the runs within bounds were searched.`;
       const undecided = result.counts.initial === 0 ? [] : listWithStatus(result, "undecided");
       const reasons = [
@@ -225,6 +227,8 @@ function formatHolding(result: CheckResult, style: Style): string {
   }
   if (result.renumbering !== undefined && names.length === 0)
     return `${style.good(style.strong("Holds"))}${ticks && `${ticks},`} ${formatGrowth(result.renumbering)}.`;
+  if (result.bounded?.isAlone)
+    return `${style.good(style.strong("Holds within"))} ${within || MODEL_BOUNDS}${ticks && `,${ticks}`}.`;
   const visited = reduction?.channels ? "was visited or safely skipped." : `was visited${note}.`;
   if (names.length === 0) return `${style.good(style.strong("Holds"))}${ticks}: every reachable state ${visited}`;
   const states = names.every((name) => assumed.includes(name)) ? "state" : "state inside";

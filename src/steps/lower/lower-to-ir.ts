@@ -1,3 +1,4 @@
+import { boundsFrom } from "../../base/bounds.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Source } from "../../base/source.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
@@ -337,7 +338,7 @@ function lowerChosen(chosen: ast.ModelDeclaration): ir.ChosenModel {
     ...(proofs.length > 0 && { proofs }),
     ...comparison,
     ...(chosen.expectations.some(({ kind }) => kind === "reduced") && { isReduced: true }),
-    ...(boundsSpan && { bounds: Object.fromEntries(bounds), boundsSpan }),
+    ...(boundsSpan && { bounds: boundsFrom(bounds), boundsSpan }),
     span: chosen.span,
   };
 }

@@ -1,4 +1,4 @@
-import { explainInvalidBounds, isByEvents } from "../../base/bounds.js";
+import { boundsFrom, explainInvalidBounds, isByEvents } from "../../base/bounds.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { missingReturn } from "../errors/calls.js";
 import {
@@ -247,7 +247,7 @@ export function resolveModel(r: NameResolver, globals: Scope, model: ast.ModelDe
 function checkBounds(r: NameResolver, model: ast.ModelDeclaration, whole: ast.ModelDeclaration): void {
   const line = model.expectations.findLast((each) => each.kind === "bounded" || isOfLength(each));
   if (line === undefined) return;
-  const bounds = Object.fromEntries(whole.expectations.flatMap((each) => (each.kind === "bounded" ? each.bounds : [])));
+  const bounds = boundsFrom(whole.expectations.flatMap((each) => (each.kind === "bounded" ? each.bounds : [])));
   const hasChannels = declarationsOf(r.spec.declarations, "channel").length > 0;
   const reason = explainInvalidBounds(bounds, { hasChannels, isTimed: isTimed(r) });
   if (reason !== undefined) r.report(invalidBounds(line.span, reason));

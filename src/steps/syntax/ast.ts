@@ -1,4 +1,4 @@
-import type { Dimension, EventBound } from "../../base/bounds.js";
+import type { Axis, EventBound } from "../../base/bounds.js";
 import type { ChannelOrder } from "../../base/channel-order.js";
 import type { Span } from "../../base/source.js";
 import type { Arm, Binder, Comment, Expr, Name, Node, Pattern, Template, TypeExpr } from "./ast/expressions.js";
@@ -325,7 +325,7 @@ export type Expectation =
   | {
       readonly kind: "bounded";
       readonly span: Span;
-      readonly bounds: readonly (readonly [Dimension | EventBound, number])[];
+      readonly bounds: readonly (readonly [Axis | EventBound, number])[];
     }
   | { readonly kind: "states" | "steps" | "depth"; readonly span: Span; readonly count: number };
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { asSeenByModel, listUnmet } from "../../../src/check/expectations.js";
+import { listUnmet } from "../../../src/check/expectations.js";
 import type { InternalOptions } from "../../../src/check/options.js";
 import { describeNewRungs, describeRungs } from "../../../src/report/remarks/ladder.js";
 import { strictStatusOf } from "../../../src/report/remarks/levels.js";
@@ -17,7 +17,7 @@ useSmallBatches();
 async function test(text: string, options: InternalOptions = {}) {
   const model = modelOf(text);
   const result = await check(model, { continue: true, ...options });
-  const shown = listTestRemarks(asSeenByModel(result, model.chosen), model.source);
+  const shown = listTestRemarks(result, model.source);
   const unmet = listUnmet(result, present(model.chosen));
   return { result, unmet, shown, codes: shown.map(({ code }) => code), strict: strictStatusOf(shown) };
 }

@@ -1,5 +1,5 @@
 import type { Node } from "ohm-js";
-import type { Dimension, EventBound } from "../../../base/bounds.js";
+import type { Axis, EventBound } from "../../../base/bounds.js";
 import { DEFAULT_ORDER, isChannelOrder } from "../../../base/channel-order.js";
 import { cover } from "../../../base/source.js";
 import type {
@@ -162,7 +162,7 @@ function expectationOf(form: Node): Expectation {
       return { kind: "reduced", span };
     case "Expectation_bounded": {
       const boundOf = (bound: Node) =>
-        [bound.child(0).sourceString as Dimension | EventBound, Number(bound.child(1).sourceString)] as const;
+        [bound.child(0).sourceString as Axis | EventBound, Number(bound.child(1).sourceString)] as const;
       return { kind: "bounded", bounds: listOf(form.child(1)).map(boundOf), span };
     }
     case "Expectation_deadlock":
