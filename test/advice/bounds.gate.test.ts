@@ -70,6 +70,15 @@ it("all lines that prevent renumbering are listed at once", async () => {
   expect(lines.slice(1).map((line) => /line (\d)/i.exec(line)?.[1])).toEqual(["3", "4", "5"]);
 });
 
+it("a line that mixes a counter with a wide range is named", async () => {
+  const model = modelOf(`spec S  var count: int = 0  var word: 0..500 = 0  var seen: int = 0
+    action Bump { count += 1 }  action Set { word := 24 }
+    action Count { seen := count }
+    action Read { seen := word }`);
+  const lines = describeGrowth(await check(model, { seed: 0, ...interruptAt(3000) }));
+  expect(lines.at(-1)).toMatch(/^Line 4 delays renumbering: .* up to 500/);
+});
+
 it("`--reduce` is not advised to a check that has it", async () => {
   const model = modelOf(`spec S  var x: 0..999 = 0
     process P { var t: 0..999 = 0  read: pick v in 0..999 { t := v }  write: x := t  goto read }`);

@@ -27,11 +27,6 @@ async function nextAfter(model: Outline, options: InternalOptions): Promise<stri
   return present(advice.at(-1));
 }
 
-function boundsIn(text: string): Record<string, number> {
-  const written = present(/--bounded=([\w=,.]+)`/.exec(text)?.[1]).split(",");
-  return Object.fromEntries(written.map((each) => each.split("=")).map(([name, most]) => [name, Number(most)]));
-}
-
 const lock = (isFaulty: boolean) => `spec Lock
 type P = 1..3
 var inside: set of P = {}
@@ -87,18 +82,16 @@ describe.each([false, true])("with a bug: %s", (isFaulty) => {
     // `mod` prevents renumbering.
     const model = modelOf(`${rounds(isFaulty)}  action Even { when round mod 2 == 0  skip }`);
     expect(await nextAfter(model, interruptAt(3000))).toMatch(
-      /^Next: Check all runs within rising bounds: .* --bounded`/,
+      /^Next: Give all the time to rising bounds: .* --bounded`/,
     );
     expect((await check(model, { bounded: true, maxStates: 3000 })).status).toBe("incomplete");
   });
 
-  it("the repeated search gives no *holds*", async () => {
-    const model = modelOf(rounds(isFaulty));
-    const next = await nextAfter(model, { bounded: true, maxStates: 3000 });
-    const result = await check(model, { bounded: boundsIn(next) });
-    expect([result.status, result.cut]).toEqual(["incomplete", undefined]);
-    expect(await nextAfter(model, { bounded: boundsIn(next) })).toBe("Next: Raise a bound to cover more.");
-    expect(await nextAfter(model, { bounded: { events: 5, late: 1 } })).toBe("Next: Raise a bound to cover more.");
+  it("the accepted bounds give no plain *holds*", async () => {
+    const next = await nextAfter(modelOf(rounds(isFaulty)), { bounded: true, maxStates: 3000 });
+    const line = present(/^Next: To accept these bounds, add the line `(.*?)`/.exec(next)?.[1]);
+    const result = await check(modelOf(`${rounds(isFaulty)}\n${line}`));
+    expect([result.status, isPlainHolds(result)]).toEqual(["holds", false]);
   });
 
   it("a `CONSTRAINT` gives no plain *holds*", async () => {

@@ -12,7 +12,7 @@ describe.each([false, true])("with a bug: %s", (isFaulty) => {
   it.each([
     ["whose token grows by deliveries alone", "action Pass { receive t from c  send t + 1 to c }", ""],
     ["under `memory`", "process P { a: receive t from c  send t + 1 to c  goto a }", "memory sequential"],
-  ])("the line that a long test advises ends a spec %s, without *holds*", async (_, pass, memory) => {
+  ])("the line that a long test advises ends a spec %s, within its bounds", async (_, pass, memory) => {
     const text = (line: string) => `spec Ring  channel c of int  var isOn: bool = false  done when true
       action Start { when not isOn  isOn := true  send 0 to c }  ${pass}
       invariant Plain: forall t in range(c): t mod 1000000 != ${isFaulty ? 999_999 : -1}
@@ -23,7 +23,7 @@ describe.each([false, true])("with a bug: %s", (isFaulty) => {
     const line = present(/`(bounded .*?)`/.exec(describeUnfinishedTest(cut, model, tested).join())?.[1]);
     const bounded = modelOf(text(line.replaceAll(" N", " 3")));
     const result = await check(bounded, { continue: true, tested: bounded.chosen });
-    expect([result.status, result.cut]).toEqual(["incomplete", undefined]);
+    expect([result.status, result.cut]).toEqual(["holds", undefined]);
     expect(compareModel(result, present(bounded.chosen)).failures).toEqual([]);
   });
 });
@@ -33,10 +33,10 @@ it("a long check says in one sentence what its searches have covered, and a long
   const result = await check(model, { seed: 0, ...interruptAt(250_000) });
   const lines = formatVerdictLines(result, plain);
   expect(lines.join("\n")).toMatch(
-    /^Incomplete: interrupted after .*, at [\d,]+ states and depth \d+\.\nNo violation of NotAhead in any run\n {2}with /,
+    /^Incomplete: interrupted after .*, at [\d,]+ states and depth \d+\.\nNo violation of NotAhead and no deadlock in any run\n {2}with /,
   );
-  expect(lines).toContain("Events: Rise and Call.");
-  expect(lines).toContain("Other runs may have a bug. Deadlock is not covered.");
+  expect(lines).toContain("  These runs take each step.");
+  expect(lines).toContain("Other runs may have a bug.");
   expect(formatVerdictLines(result, plain, { isFull: true }).join()).toContain("That search is complete");
   expect(describeUnfinishedTest(result, model, undefined).join()).toMatch(/the line `bounded \w+ \d+/);
 });

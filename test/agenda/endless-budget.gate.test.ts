@@ -26,7 +26,7 @@ it("an endless check stops by itself, and its line accepts the right spec but no
   expect(result).toMatchObject({ status: "incomplete", cut: { kind: "endless" }, isEndless: true });
   expect(result.bounded?.byEvents).toBeUndefined();
   const [headline, finding] = formatVerdictLines(result, plain);
-  expect(headline).toMatch(/^Incomplete: the spec has infinitely many states\. The search stopped after /);
+  expect(headline).toMatch(/^Incomplete: the spec has infinitely many states\. Stopped after /);
   expect(finding).toBe("No violation of Newest and no deadlock in any run");
   const next = present(adviseOnSize(result, model, { isBrief: true }).at(-1));
   const line = present(/^Next: To accept these bounds, add the line `(model ci .*?)`/.exec(next)?.[1]);

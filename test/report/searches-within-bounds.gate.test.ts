@@ -58,6 +58,14 @@ describe("the search of a report", () => {
     expect(shownOf({ rung, renumbered: lacking })).toBe("<messages=2,numbers=3>");
   });
 
+  it("is no renumbered one if a `reachable` needs a witness", () => {
+    const open = undecidedResult(modelOf(`${SPEC}reachable Far: heard == 2`), undefined, { kind: "interrupted" }, 1);
+    const claims = open.claims.map((each) => (each.name === "Far" ? { ...each, status: "holds" as const } : each));
+    const renumbered = searchOf("messages=2", 9000, { renumbered: ["round"] });
+    const rung = searchOf("messages=3,numbers=3", 900, { reached: ["Far"] });
+    expect(findDescribed({ ...open, claims, bounded: { rung, renumbered } })).toBe(rung);
+  });
+
   it("is none that receives nothing, unless the user has named it", () => {
     const deaf = { rung: searchOf("messages=1", 5000, { untaken: ["Hear"] }), handlers: ["Hear"] };
     expect(describeRungs(resultOf(deaf))).toEqual([]);

@@ -94,14 +94,18 @@ function recordOf(result: CheckResult, attempts: Attempts, isRunning: boolean): 
     const refused = refusedAtAll([...listBlocking(made), ...ofNumbers], attempts);
     return { ...refused, variables: growing(refusal.variables), ...(refusal.isOfChannels && ofChannels) };
   }
+  const { anchoring } = variant ?? {};
+  const delaying = anchoring && { delay: refusedAt(anchoring.span, anchoring.reason, attempts).obstacle };
   if (endless === undefined) {
     const variables = growing(variant?.variables);
     // Without random runs, a finite spec seems to grow too.
-    return variables.length > 0 && result.walks ? { outcome: "not endless", variables } : undefined;
+    return variables.length > 0 && result.walks ? { outcome: "not endless", variables, ...delaying } : undefined;
   }
   const outcome = outcomeOf(result, attempts, isRunning);
   const variants = attempts.trials.flatMap(({ row, last }) => (last ? row.name : []));
-  return outcome && { ...outcome, variables: endless, ...ofChannels, ...(variants.length > 0 && { variants }) };
+  return (
+    outcome && { ...outcome, variables: endless, ...delaying, ...ofChannels, ...(variants.length > 0 && { variants }) }
+  );
 }
 
 /** Returns the variant or the refusal that the record is about. Only a variant that merges repeats can tame them. */

@@ -155,6 +155,8 @@ export interface StampVariant {
   readonly addsMoves: boolean;
   /** Why some numbers without a bound keep their values. If one of them grows, `model` is endless too. */
   readonly kept: readonly StampRefusal[];
+  /** The text because of which many small stamps keep their values. That delays the proof, and enlarges `model`. */
+  readonly anchoring?: StampObstacle | undefined;
   /**
    * Seeks steps of `real` that can be repeated for ever, with ever larger stamps or mailboxes. Returns the variables
    * that grow; undefined if it finds none. No verdict of `model` counts without this proof. Its seed is fixed, and

@@ -30,6 +30,8 @@ export interface RenumberingAttempt {
   readonly obstacle?: ObstacleLine | undefined;
   /** If it is `refused`: the later lines that need the true values too. */
   readonly furtherObstacles?: readonly ObstacleLine[] | undefined;
+  /** A line because of which many small numbers keep their values. */
+  readonly delay?: ObstacleLine | undefined;
   /** `expected count`: the model expects a number of states or steps. */
   readonly option?: "max-states" | "max-depth" | "expected count" | undefined;
   readonly states?: Count | undefined;

@@ -2,6 +2,7 @@ import { Worker } from "node:worker_threads";
 import { passedIn, withNewFailures, withoutPassed } from "../../agenda/finds.js";
 import { FOUND_ELSEWHERE, hunt } from "../../agenda/hunt.js";
 import { withCountsOf } from "../../agenda/hunt-account.js";
+import { refuseUncheckable } from "../../agenda/refusals.js";
 import { MAX_STACK_ROOM } from "../../base/limits.js";
 import { switchVariables } from "../../base/shortcuts.js";
 import type { Failures } from "../../check/monitor/monitored.js";
@@ -25,6 +26,7 @@ export interface HuntJob {
 /** @param script that of thread.ts. The thread of a search has no compiler. */
 export async function huntInThreads(model: Outline, options: InternalOptions, script: URL): Promise<CheckResult> {
   const { claims, engine, maxDepth, memory, seed = 0, signal, workers = 1 } = options;
+  refuseUncheckable(model, claims);
   const ending = new AbortController();
   /** The latest result of each further worker. */
   const known = new Map<number, CheckResult>();

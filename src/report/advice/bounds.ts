@@ -50,7 +50,7 @@ export function adviseOnLacks(search: Search): Suggestion | undefined {
   const { result, model, flags, claims } = search;
   const rung = findDescribed(result);
   if (rung === undefined) return undefined;
-  const { untaken, unreached, untested, isCrowded, uncovered } = lacksOf(rung, result);
+  const { untaken, unreached, untested, isCrowded, isUnwitnessed, uncovered } = lacksOf(rung, result);
   if (isOfEvents(rung))
     return {
       text: "A search by events covers no deadlock and no property. For those, bound `messages` and `numbers`.",
@@ -65,7 +65,8 @@ export function adviseOnLacks(search: Search): Suggestion | undefined {
     return { ...raise, text: `These bounds lack ${joinWords(lacking)}. ${raise.text}${dead}` };
   }
   if (untested.length > 0) return { text: `These bounds do not test ${joinWords(untested, "or")}. ${LESS_FAIRNESS}` };
-  if (rung.renumbered && (uncovered.length > 0 || model.time)) return { text: "Bound `numbers` too." };
+  if (rung.renumbered && (uncovered.length > 0 || isUnwitnessed || model.time))
+    return result.cut ? adviseToRaise(search) : { text: "Bound `numbers` too." };
   const inductive = listOpen(result).filter(({ kind }) => kind === "inductive invariant");
   const left = [...uncovered, ...inductive].map(({ name }) => name);
   if (left.length === 0) return undefined;

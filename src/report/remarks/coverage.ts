@@ -129,10 +129,12 @@ export function listGrowing(result: CheckResult, withAmount = false): readonly s
 /** Names what grows, and the lines that keep renumbering from deciding the spec. */
 export function describeGrowth(result: CheckResult): readonly string[] {
   const growing = listGrowing(result, true);
-  const { outcome, obstacle, furtherObstacles = [], channels, claims = [] } = result.renumberingAttempt ?? {};
+  const { outcome, obstacle, furtherObstacles = [], delay, channels, claims = [] } = result.renumberingAttempt ?? {};
   const sentences = growing.length > 0 ? [`Still growing: ${joinWords(growing)}.`] : [];
-  if (outcome !== "refused" || obstacle === undefined || claims.length > 0) return sentences;
   const placeOf = ({ line, file }: ObstacleLine): string => `${line}${file === undefined ? "" : ` of ${file}`}`;
+  if (delay !== undefined && outcome !== "switched off" && outcome !== "failed")
+    return [...sentences, sanitize(`Line ${placeOf(delay)} delays renumbering: ${delay.reason}.`)];
+  if (outcome !== "refused" || obstacle === undefined || claims.length > 0) return sentences;
   const goal = channels ? "a verdict for any number of messages" : "renumbering";
   return [
     ...sentences,

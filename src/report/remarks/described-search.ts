@@ -11,6 +11,8 @@ export interface Lacks {
   readonly untested: readonly string[];
   /** True if the bound on messages leaves no room for a late one. */
   readonly isCrowded: boolean;
+  /** True if it is renumbered, and so has not looked for the witness of a `reachable`. */
+  readonly isUnwitnessed: boolean;
   /** The claims that no search of this kind decides. */
   readonly uncovered: readonly ClaimResult[];
 }
@@ -51,10 +53,16 @@ export function lacksOf(search: Rung, result: CheckResult): Lacks {
     unreached: [...unreached, ...reachedOutside],
     untested: left.filter(isProbed).map(({ name }) => name),
     isCrowded: crowded !== undefined || (bounds.messages ?? Infinity) <= 1,
+    // Plain rungs within the same bounds follow a renumbered one that runs alone.
+    isUnwitnessed: renumbered !== undefined && result.cut !== undefined && result.claims.some(isSought),
     uncovered: left.filter((claim) => !isProbed(claim)),
   };
 }
 
-function countLacks({ untaken, unreached, untested, isCrowded, uncovered }: Lacks): number {
-  return untaken.length + unreached.length + untested.length + Number(isCrowded) + uncovered.length;
+function isSought({ kind, status }: ClaimResult): boolean {
+  return kind === "reachable" && status !== "not selected";
+}
+
+function countLacks({ untaken, unreached, untested, isCrowded, isUnwitnessed, uncovered }: Lacks): number {
+  return [...untaken, ...unreached, ...untested, ...uncovered].length + Number(isCrowded) + Number(isUnwitnessed);
 }

@@ -56,7 +56,7 @@ export function hasCountsInHeadline(result: CheckResult): boolean {
 }
 
 function formatCutWithCounts({ cut, counts, seconds }: CheckResult): string {
-  const cause = cut?.kind === "endless" ? "the spec has infinitely many states. The search stopped" : "interrupted";
+  const cause = cut?.kind === "endless" ? "the spec has infinitely many states. Stopped" : "interrupted";
   const reason = cut?.kind === "time" ? formatCutReason(cut) : `${cause} after ${formatDuration(seconds)}`;
   return `${reason}, at ${pluralize(counts.states, "state")} and depth ${groupDigits(counts.depth)}`;
 }

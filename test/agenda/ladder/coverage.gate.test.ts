@@ -3,6 +3,7 @@ import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
 import { listUnmet, unreducedOptions } from "../../../src/check/expectations.js";
 import type { InternalOptions } from "../../../src/check/options.js";
+import { acceptBounds } from "../../../src/check/outcome/accept-bounds.js";
 import type { Bounded, CheckResult, Cut } from "../../../src/engine/result.js";
 import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
@@ -82,9 +83,12 @@ describe("bounds that cut nothing, so that the usual check climbs its own ladder
 
   it("are covered by a higher rung, but its counts are not those of the model", async () => {
     const lines = "bounded messages 1, numbers 1  holds Order";
-    const { result } = await test(`${TICKETS}model m { bounded messages 2, numbers 2  holds Order }`);
+    const { result } = await test(`${TICKETS}model m { holds Order }`, { bounded: { messages: 2, numbers: 2 } });
     const beside = { ...result, cut: { kind: "memory" }, bounded: { rung: result.bounded?.rung } } as const;
-    const unmetBy = (text: string) => listUnmet(beside, present(modelOf(`${TICKETS}model m { ${text} }`).chosen));
+    const unmetBy = (text: string): string[] => {
+      const chosen = present(modelOf(`${TICKETS}model m { ${text} }`).chosen);
+      return listUnmet(acceptBounds(beside, present(chosen.bounds)), chosen);
+    };
     expect(unmetBy(lines)).toEqual([]);
     expect(unmetBy(`${lines}  states ${result.counts.states}`)).toEqual([expect.stringContaining("cut off")]);
     for (const other of ["messages 3, numbers 2", "messages 2, numbers 3", "messages 2", "events 9"])

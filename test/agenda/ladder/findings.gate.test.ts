@@ -76,7 +76,7 @@ describe("a renumbered rung", () => {
     const text = `${BEHIND}reachable R: len(c) == 3  model m { bounded messages 1  holds Order, R }`;
     const { result, unmet } = await test(text, { maxStates: 500 });
     expect(unmet).toEqual([expect.stringMatching("`holds R`.*bound `numbers` too")]);
-    expect(describeRungs(result)).toContain("This says nothing about R.");
+    expect(describeRungs(result)).toContain("Other runs may have a bug. R is not covered.");
   });
 
   it("reports a violation of a plain rung, but not as the shortest one", async () => {
@@ -90,7 +90,7 @@ describe("a renumbered rung", () => {
     const said: string[] = [];
     const text = `${BEHIND}invariant Sum: seen + seen <= 2 * term  model m { bounded messages 2  holds Order, Sum }`;
     await test(text, { onRung: (each) => said.push(...describeNewRungs(each)) });
-    expect(said).toEqual([expect.stringMatching(/^no violation of Order, no deadlock and no error in any run with/)]);
+    expect(said).toEqual([expect.stringMatching(/^no violation of Order in any run with/)]);
   });
 });
 
