@@ -129,13 +129,20 @@ describe("a deadlock that a bound causes", () => {
     expect((await advise(modelOf(pair(1, "when n == 1")))).text).not.toContain("caused by");
   });
 
+  it("calls no wait a bound if a step can end it", async () => {
+    const spec = `spec S  const IsLate = true  var fd: int = 0
+      process Producer { check: if IsLate { goto done }  write: fd += 1 }
+      process Loop { poll: when fd > 0  fd := 0  goto poll }`;
+    expect((await advise(modelOf(spec))).text).not.toContain("bounds the search");
+  });
+
   it("names the guard of a counter, and extends the `done when`", async () => {
     const spec = `spec S  var round: int = 0  var won: bool = false
       action Retry { when not won and round < 3  round += 1 }
       action Win { when not won and round == 1  won := true }
       done when won // why`;
     const { text, repair } = await advise(modelOf(spec));
-    expect(text).toContain("The bound `round < 3` ends this run");
+    expect(text).toContain("The condition `round < 3` ends this run");
     expect((await run(modelOf(applyRepair(spec, present(repair))))).status).toBe("holds");
   });
 });

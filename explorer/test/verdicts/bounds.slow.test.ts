@@ -13,8 +13,14 @@ invariant Behind: heard <= round + 6`;
 describe.skipIf(chromium === undefined)("a check that does not end", () => {
   const opened = openBrowser("/");
 
-  it("has a button for rising bounds, which shows each rung and keeps the last", async () => {
+  it("has a button that accepts its bounds", async () => {
     const page = await opened.open(linkTo(DRIFT));
+    await page.getByRole("button", { name: "Add this model" }).click({ timeout: 120_000 });
+    await expectText(page, ".result").toContain("Holds within the bounds of the model.");
+  });
+
+  it("has a button for rising bounds if they lack something, which shows each rung and keeps the last", async () => {
+    const page = await opened.open(linkTo(`${DRIFT}\nreachable Far: heard == 99999999`));
     await page.getByRole("button", { name: "Check within bounds" }).click({ timeout: 120_000 });
     await expectText(page, "body").toContain("Within bounds: no violation in any run with");
     await page.getByRole("button", { name: "Cancel" }).click();

@@ -54,7 +54,7 @@ describe.skipIf(chromium === undefined)("an endless spec in the page", () => {
   it("names what grows once, during the search and after it", async () => {
     const page = await check(`${COUNTERS}\ninvariant Natural: count[1] * count[2] >= 0`);
     const result = page.locator(".result");
-    await expectText(page, ".verdict.running").toContain("count keeps growing, so it may never end");
+    await expectText(page, ".verdict.running").toContain("count keeps growing, so the search has no end");
     expect((await result.textContent())?.match(/count keeps growing/g)).toHaveLength(1);
     await page.getByRole("button", { name: "Cancel" }).click();
     await expectText(page, ".verdict.warn").toContain("Line 4 prevents renumbering");

@@ -24,6 +24,9 @@ const LESS_FAIRNESS =
   "That needs a fair run which stays within the bounds for ever. So let the step that starts new work stop: " +
   "take away its fairness, or give its process a branch to `done`. That hides no bug.";
 
+const OTHER_BOUNDS =
+  "A search by events covers no deadlock and no property. For those, bound `messages` and `numbers` instead.";
+
 /** Returns undefined unless a complete search within bounds lacks nothing, and covers each open claim. */
 export function offerBounds(search: Search): Suggestion | undefined {
   const { result, model, flags } = search;
@@ -51,10 +54,7 @@ export function adviseOnLacks(search: Search): Suggestion | undefined {
   const rung = findDescribed(result);
   if (rung === undefined) return undefined;
   const { untaken, unreached, untested, isCrowded, isUnwitnessed, uncovered } = lacksOf(rung, result);
-  if (isOfEvents(rung))
-    return {
-      text: "A search by events covers no deadlock and no property. For those, bound `messages` and `numbers`.",
-    };
+  if (isOfEvents(rung)) return uncovered.length > 0 ? { text: OTHER_BOUNDS } : adviseToRaise(search, rung);
   const expected = model.chosen?.expectations.some(({ kind }) => kind === "fails" || kind === "deadlock");
   const idle = [...untaken, ...unreached];
   const lacking = [...idle, ...(isCrowded ? ["a late message"] : []), ...(expected ? ["the expected failure"] : [])];

@@ -110,9 +110,7 @@ describe("a rung", () => {
     expect([result.status, result.exact, result.constraints]).toEqual(["incomplete", false, []]);
     expect(result.claims.map(({ status }) => status)).toEqual(["undecided", "undecided"]);
     expect(result.bounded?.rung).toMatchObject({ bounds: { numbers: 2 }, conditions: ["`round` at most 2"] });
-    expect(textOf(result)).toContain(
-      "no violation of Behind, no deadlock and no error in any run with `round` at most 2.",
-    );
+    expect(textOf(result)).toContain("No violation of Behind and no deadlock in any run\n  with `round` at most 2.");
   });
 
   it("gives the usual verdict if no bound cuts a state", async () => {
@@ -141,19 +139,18 @@ describe("a rung", () => {
     async (step) => {
       const result = await within(`${ROUNDS}${step}  reachable Far: heard == 5`, { messages: 1, numbers: 2 });
       expect(result.status).toBe("incomplete");
-      expect(textOf(result)).toMatch(/no run takes (P\.)?Flood; no run reaches Far/);
+      expect(textOf(result)).toMatch(/Flood is never taken, and Far is never reached/);
     },
   );
 
   it("lacks a step that only a crash leaves inside it", async () => {
     const step = "process P { Flood: send 1 to wire  send 1 to wire  on crash { goto done } }";
-    expect(textOf(await within(ROUNDS + step, { messages: 1, numbers: 2 }))).toContain("no run takes P.Flood");
+    expect(textOf(await within(ROUNDS + step, { messages: 1, numbers: 2 }))).toContain("P.Flood is never taken");
   });
 
-  it("says nothing about a property that was not checked, although its probe was", async () => {
+  it("is not searched for a property that cannot be checked, although its probe can", async () => {
     const live = "property Live: round == 0 ~> (round == 0 or forall i in 1..1000000: eventually heard != i)";
-    const result = await within(ROUNDS + live, { messages: 1, numbers: 1 });
-    expect(textOf(result)).toContain("This says nothing about Live");
+    await expect(within(ROUNDS + live, { messages: 1, numbers: 1 })).rejects.toThrow("`Live` cannot be checked");
   });
 
   it("gives the usual verdict if no bound cuts the renumbered variant", async () => {
@@ -171,14 +168,14 @@ describe("a rung", () => {
       reachable Near: heard == 1`;
     const said = textOf(await within(text, { messages: 1, numbers: 2 }));
     expect(said).toContain("`round` at most 2 and `open` at most 2");
-    expect(said).toContain("Its runs reach Near.");
+    expect(said).toContain("reach Near.");
   });
 
   it("says that a witness lies one step outside, unless another one lies inside", async () => {
     const text = `${ROUNDS}reachable Two: len(wire) == 2  reachable Later: round == 2`;
     const result = await within(text, { messages: 1, numbers: 2 });
     expect(result.bounded?.rung).toMatchObject({ reached: ["Later"], reachedOutside: ["Two"], unreached: [] });
-    expect(textOf(result)).toContain("Its runs reach Later.\n  Only a step out of these bounds reaches Two.");
+    expect(textOf(result)).toContain("reach Later.\n  In these runs, Two is never reached");
   });
 
   const HOLLOW = `spec S  channel c of 0..1  var granted: bool = false  var paid: bool = false
@@ -236,7 +233,7 @@ describe("a rung", () => {
 
   it.each([
     ["round > 0 ~> heard > 0", "", "No fair run that stays within these bounds for ever breaks Live"],
-    ["round > 0 ~> heard > 0", "fairness weak: Try", "This says nothing about Live"],
+    ["round > 0 ~> heard > 0", "fairness weak: Try", "Live is never tested"],
     ["eventually heard == 9", "", "The trace is real"],
   ])("mentions the property `%s` only if a fair run inside tests it: %s", async (formula, fairness, sentence) => {
     const result = await within(`${ROUNDS}property Live: ${formula}\n${fairness}`, { messages: 2, numbers: 2 });

@@ -122,7 +122,7 @@ describe("a search that is cut off records that renumbering", () => {
       onProgress: ({ activity }) => activity === "checking with renumbering" && stop.abort(),
     });
     expect(result.renumberingAttempt?.outcome).toBe("out of time");
-    expect(describeAttempt(result).join()).toContain("Run it longer");
+    expect(describeAttempt(result).join()).toContain("Let the check end by itself");
   });
 });
 
