@@ -49,7 +49,7 @@ export const LASTING = { steps: 80_000_000, tla: 20_000_000 };
 /** A long run is no proof. It gives the searches for bugs the share of an endless spec only for this much work. */
 export const SEEMING_BUDGET = 100_000_000;
 
-/** A check that is proved endless stops after this much work: three times that of the slowest of bench/deep-bugs.mjs. */
+/** A check that is proved endless stops after this much work: enough for each bug of bench/deep-bugs.mjs. */
 export const ENDLESS_BUDGET = 300_000_000;
 
 /** After a task has found a violation, the first search gets this budget. Others share it if the trace is longer. */

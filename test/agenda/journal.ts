@@ -41,7 +41,7 @@ export async function journalOf(model: Outline, states: number, options: Interna
 
 function summarise({ status, counts, cut, claims, walks, bounded, renumbering, renumberingAttempt }: CheckResult) {
   const traces = claims.flatMap(({ name, trace }) => (trace ? `${name} after ${trace.states.length - 1}` : []));
-  const rungs = [bounded?.rung, bounded?.renumbered, ...(bounded?.byEvents ?? [])].flatMap((rung) =>
+  const rungs = [bounded?.rung, bounded?.renumbered].flatMap((rung) =>
     rung ? `rung ${formatBounds(rung.bounds)}` : [],
   );
   const facts = [

@@ -20,9 +20,7 @@ it.each([
 ] as const)("says that a broadcast leaves no room for a late message: %s, %s", async (engine, sender, name) => {
   const tight = await checkWithin(sender, 2, engine);
   expect(tight.bounded?.rung).toMatchObject({ untaken: [], crowded: [name] });
-  expect(describeRungs(tight).join()).toContain(
-    `no room for a late message at ${name}, which fits only when none is in flight`,
-  );
+  expect(describeRungs(tight).join()).toContain(`no message is late at ${name}`);
   expect(JSON.stringify(tight.remarks)).not.toContain("other messages");
   expect((await checkWithin(sender, 3, engine)).bounded?.rung?.crowded).toBeUndefined();
 });
