@@ -28,7 +28,8 @@ function steps(claims: string, { step = STEP, model = "m", bounds = "", others =
   return { "m.steps": `${text}model ${model} { ${bounds}holds Safe }\nrun r { Step }\n`, ...others };
 }
 
-const COUNTING = { step: "fair action Step { on := not on  n += 1 }", bounds: "bounded numbers 3  " };
+/** It is finite, because `grade` and `mutate` ignore the bounds of a model. */
+const COUNTING = { step: "fair action Step { on := not on  n := (n + 1) mod 9 }", bounds: "bounded numbers 3  " };
 
 const FLIPS = "VARIABLE on\nStep == on' = ~on\nSpec == on = FALSE /\\ [][Step]_on";
 const TYPED = "Safe == on \\in BOOLEAN";
@@ -94,11 +95,6 @@ export const ROWS: readonly Row[] = [
     name: "steps: accepted bounds",
     kind: "right",
     files: steps("var n: int = 0\ninvariant Safe: n >= 0", COUNTING),
-  },
-  {
-    name: "steps: a property that the bounds do not test",
-    kind: "search",
-    files: steps("var n: int = 0\nproperty Safe: eventually n * n == 2", COUNTING),
   },
   {
     name: "steps: no initial state",
