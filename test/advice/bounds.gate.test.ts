@@ -60,6 +60,12 @@ it("the offered model builds on the chosen one, has a new name, and gets the sta
   expect([accepted.status, accepted.counts]).toEqual(["holds", result.counts]);
 });
 
+it("the offered model builds on none if only `--const` has chosen the constants", async () => {
+  const model = present(compile(`${ROUNDS}const Lead = 1`, { constants: { Lead: "2" } }).model);
+  const next = adviseOnSize(await check(model, { bounded: { messages: 2, numbers: 3 } }), model).at(-1);
+  expect(next).toMatch(/`model ci \{ bounded messages 2, numbers 3 \}`.* --model ci --const Lead=2`/);
+});
+
 it("all lines that prevent renumbering are listed at once", async () => {
   const model = modelOf(`spec S  var n: int = 0  var isOdd: bool = false
     action Up { n += 1 }

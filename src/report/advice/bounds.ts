@@ -39,7 +39,7 @@ export function offerBounds(search: Search): Suggestion | undefined {
     return isOfModel(rung, model) ? undefined : { text: `To accept these bounds, write \`${line}\` in ${place}.` };
   }
   const name = unusedModelName(model);
-  const declaration = `model ${name}${chosen ? ` like ${chosen.name}` : ""} { ${line} }`;
+  const declaration = `model ${name}${chosen?.name ? ` like ${chosen.name}` : ""} { ${line} }`;
   const then = flags === "page" ? "" : `, and run ${formatCheckCommand(search, { "--model": [name] })}`;
   const end = source.text.trimEnd().length;
   return {
@@ -83,7 +83,10 @@ export function adviseToRaise(search: Search, rung?: Rung): Suggestion {
     const command = flags === "page" ? "" : `: ${formatCheckCommand(search, { "--bounded": true })}`;
     return { text: `Give all the time to rising bounds${command}.`, followUp: { kind: "bounds" } };
   }
-  if (result.cut !== undefined) return { text: "Use fewer processes or smaller constants, so that larger bounds fit." };
+  if (result.cut !== undefined) {
+    const remedy = result.cut.kind === "time" ? "Raise `--time`, or use" : "Use";
+    return { text: `${remedy} fewer processes or smaller constants, so that larger bounds fit.` };
+  }
   const span = rung && isOfModel(rung, model) ? chosen?.boundsSpan : undefined;
   return { text: `Raise a bound${span ? ` in ${formatLines([lineAt(source, span.start)])}` : ""} to cover more.` };
 }
