@@ -17,7 +17,6 @@ export const WEIGHTS = {
   /** A factor for a search that also examines the graph of its states, to refute a temporal claim early. */
   withGraph: 3,
   rung: 2,
-  events: 3,
   renumbered: 6,
   covering: 20,
   run: { steps: 3, tla: 32 },
@@ -49,6 +48,9 @@ export const LASTING = { steps: 80_000_000, tla: 20_000_000 };
 
 /** A long run is no proof. It gives the searches for bugs the share of an endless spec only for this much work. */
 export const SEEMING_BUDGET = 100_000_000;
+
+/** A check that is proved endless stops after this much work: enough for each bug of bench/deep-bugs.mjs. */
+export const ENDLESS_BUDGET = 300_000_000;
 
 /** After a task has found a violation, the first search gets this budget. Others share it if the trace is longer. */
 export const SHORTENING = { budget: 1_000_000, steps: 20 };

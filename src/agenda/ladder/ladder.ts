@@ -137,8 +137,8 @@ export class Ladder {
       const isOwn = listFinders(result).includes(RUN_IN_BOUNDS);
       return isOwn ? { ...witnessed, bounded: { ...this.failure?.bounded, isAlone: undefined } } : witnessed;
     }
-    const bounded = { ...result.bounded, ...this.#record() };
-    return bounded.rung || bounded.renumbered || bounded.byEvents ? { ...witnessed, bounded } : witnessed;
+    const bounded = this.#record();
+    return bounded.rung || bounded.renumbered ? { ...witnessed, bounded } : witnessed;
   }
 
   #prepare(isBeside: boolean): Ground | undefined {
@@ -166,7 +166,9 @@ export class Ladder {
     const { numbers, counters, ...others } = ground.rungs.lowest;
     const cutting = plain.rung?.bounds ?? {};
     const isDue = plain.work >= WORK_BEFORE_VARIANT && hasNumbers(cutting) && cutting.messages !== undefined;
-    if (isDue && !this.#hasSoughtVariant && !plain.isSingle) {
+    // A model with the bounds of a renumbered rung would leave the instants between ticks uncovered.
+    const isOfUse = !plain.isSingle && !(ground.isBeside && this.model.time);
+    if (isDue && !this.#hasSoughtVariant && isOfUse) {
       const variant = this.#variant();
       this.#renumbered = variant && new Climb(ground, others, false, variant);
       return;

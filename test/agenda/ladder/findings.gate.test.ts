@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
-import { asSeenByModel, listUnmet } from "../../../src/check/expectations.js";
+import { listUnmet } from "../../../src/check/expectations.js";
 import type { InternalOptions } from "../../../src/check/options.js";
 import { describeNewRungs, describeRungs } from "../../../src/report/remarks/ladder.js";
 import { strictStatusOf } from "../../../src/report/remarks/levels.js";
@@ -17,7 +17,7 @@ useSmallBatches();
 async function test(text: string, options: InternalOptions = {}) {
   const model = modelOf(text);
   const result = await check(model, { continue: true, ...options });
-  const shown = listTestRemarks(asSeenByModel(result, model.chosen), model.source);
+  const shown = listTestRemarks(result, model.source);
   const unmet = listUnmet(result, present(model.chosen));
   return { result, unmet, shown, codes: shown.map(({ code }) => code), strict: strictStatusOf(shown) };
 }
@@ -76,7 +76,7 @@ describe("a renumbered rung", () => {
     const text = `${BEHIND}reachable R: len(c) == 3  model m { bounded messages 1  holds Order, R }`;
     const { result, unmet } = await test(text, { maxStates: 500 });
     expect(unmet).toEqual([expect.stringMatching("`holds R`.*bound `numbers` too")]);
-    expect(describeRungs(result)).toContain("This says nothing about R.");
+    expect(describeRungs(result)).toContain("Other runs may have a bug. R is not covered.");
   });
 
   it("reports a violation of a plain rung, but not as the shortest one", async () => {
@@ -90,7 +90,7 @@ describe("a renumbered rung", () => {
     const said: string[] = [];
     const text = `${BEHIND}invariant Sum: seen + seen <= 2 * term  model m { bounded messages 2  holds Order, Sum }`;
     await test(text, { onRung: (each) => said.push(...describeNewRungs(each)) });
-    expect(said).toEqual([expect.stringMatching(/^no violation of Order, no deadlock and no error in any run with/)]);
+    expect(said).toEqual([expect.stringMatching(/^no violation of Order in any run with/)]);
   });
 });
 
