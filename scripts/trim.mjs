@@ -1,7 +1,7 @@
 // Removes from the built package what its users do not need. test/project/package.gate.test.ts limits its size.
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import { minifySync } from "rolldown/utils";
+import { minifySync, parseSync, Visitor } from "rolldown/utils";
 
 const manifest = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
 
@@ -19,12 +19,12 @@ const HASH = "$hash$";
 const entries = Object.values(manifest.exports).filter((entry) => entry.types !== undefined);
 
 /**
- * Returns the names and texts of the modules that an export reaches. Removes their indentation, and their comments,
- * because editors show those of the declarations. Names and lines stay, for debuggers and for uncaught errors.
+ * Returns the names and texts of the modules that an export reaches. Removes most blanks, and their comments, because
+ * editors show those of the declarations. Names and lines stay, for debuggers and for uncaught errors.
  */
 export function trimmedModules(folder) {
   const names = [...entries.map((entry) => relative("dist", entry.default)), ...OTHER_ENTRIES];
-  return reachableFrom(names, folder).map(([name, text]) => [name, withoutComments(name, text)]);
+  return reachableFrom(names, folder).map(([name, text]) => [name, withoutBlanks(name, withoutComments(name, text))]);
 }
 
 /** Returns the names and texts of the declarations that an export reaches. */
@@ -42,6 +42,20 @@ function withoutComments(name, module) {
   const printed = reprint(name, module, { module: true, mangle: false, codegen: { removeWhitespace: false } });
   // Only the printer indents with tabs: the source has none, so no literal does.
   return printed.replace(/^\t+/gm, "");
+}
+
+/** Removes the blanks beside signs, outside literals. None of these signs forms a token with its neighbour. */
+function withoutBlanks(name, module) {
+  const literals = [];
+  const keep = (node) => literals.push(node);
+  new Visitor({ Literal: keep, TemplateElement: keep }).visit(parseSync(name, module).program);
+  const tighten = (code) => code.replace(/ (?=[:{}(=?|&])|(?<=[,:;{})=?|&]|=>) /g, "");
+  let [result, from] = ["", 0];
+  for (const { start, end } of literals.sort((one, other) => one.start - other.start)) {
+    result += tighten(module.slice(from, start)) + module.slice(start, end);
+    from = end;
+  }
+  return result + tighten(module.slice(from));
 }
 
 /** Prints a script anew. It rewrites no expression, so the package runs the code that the unit tests run. */

@@ -88,7 +88,7 @@ export function describePackage(clone: string, releases: readonly string[], exam
       expect(paths.filter((path) => path.includes(".cache"))).toEqual([]);
       expect.soft(packed[0].unpackedSize, "unpacked bytes").toBeLessThan(25_000_000);
       const library = readFileSync(join(clone, "dist/prove/check/obligations.js"), "utf8");
-      expect(library, "local names").toContain("function casesOf(formula, step)");
+      expect(library, "local names").toContain("function casesOf(formula,step)");
       write("package.json", '{ "private": true, "type": "module" }\n');
       succeed(context, elsewhere, "npm", "install", ...fromCache, join(elsewhere, packed[0].filename));
       installed = true;
