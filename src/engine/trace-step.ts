@@ -1,8 +1,9 @@
 import type { Span } from "../base/source.js";
+import type { WithWords } from "./bit-words.js";
 import type { Count, Datum } from "./datum.js";
 import type { Lane } from "./lanes.js";
 
-export interface NamedValue {
+export interface NamedValue extends WithWords {
   readonly name: string;
   readonly value: Datum;
 }
@@ -110,7 +111,8 @@ export interface MessageEvent {
   readonly message: Datum;
 }
 
-export interface CallEvent {
+/** `words` describes the result. */
+export interface CallEvent extends WithWords {
   readonly kind: "call" | "return";
   readonly procedure: string;
   /** Means this call alone after `at`: `charge.rpc`. */

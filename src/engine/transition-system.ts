@@ -1,5 +1,6 @@
 import { cached } from "../base/cached.js";
 import type { Span } from "../base/source.js";
+import type { WithWords } from "./bit-words.js";
 import type { Datum } from "./datum.js";
 import type { Draws } from "./draws.js";
 
@@ -28,7 +29,7 @@ export interface Fault {
 }
 
 /** A sub-expression as written, with its value. */
-export interface Part {
+export interface Part extends WithWords {
   readonly text: string;
   readonly value: Datum;
 }

@@ -6,6 +6,7 @@ import { AT_LEVEL, isNonAssociative, levelOf, prefixLevelOf } from "../steps/syn
 import { levelsOf } from "../steps/syntax/progress.js";
 import { scan } from "../steps/syntax/tokens.js";
 import { patternsOf, subexpressions } from "../steps/syntax/visit.js";
+import { isBitOperator } from "../typed/ir/bits.js";
 import { type Mutant, quoted, replaced } from "./mutant.js";
 import { adjacentPaths, type Context, otherNames, withBound } from "./other-names.js";
 
@@ -34,9 +35,15 @@ const OTHER_OPERATORS: Readonly<Partial<Record<BinaryOperator, readonly BinaryOp
   "*": ["+"],
   div: ["*"],
   mod: ["div"],
+  "&": ["|", "& ~"],
+  "& ~": ["&"],
+  "|": ["&", "^"],
+  "^": ["|"],
+  "<<": [">>"],
+  ">>": ["<<"],
 };
 const OTHER_BUILTINS: Readonly<Record<string, string>> = { min: "max", max: "min", head: "last", last: "head" };
-const DROPS_LEFT: readonly BinaryOperator[] = ["and", "or", "=>", "union", "intersect", "+", "*", "++"];
+const DROPS_LEFT: readonly BinaryOperator[] = ["and", "or", "=>", "union", "intersect", "+", "*", "++", "|"];
 const DROPS_RIGHT: readonly BinaryOperator[] = [
   "and",
   "or",
@@ -49,6 +56,10 @@ const DROPS_RIGHT: readonly BinaryOperator[] = [
   "div",
   "mod",
   "++",
+  "&",
+  "& ~",
+  "|",
+  "^",
 ];
 const ORDERINGS: readonly BinaryOperator[] = ["<", "<=", ">", ">="];
 /** The precedence of an expression that is no operator. */
@@ -135,7 +146,7 @@ function constantMutants(e: ExprNode<"name">, context: Context, parent: Expr | u
 function builtinMutants(e: ExprNode<"call">, { source, typed }: Context, parent: Expr | undefined): readonly Mutant[] {
   const other = OTHER_BUILTINS[e.callee.text];
   if (other === undefined || typed.resolved.symbolOf.get(e.callee)?.kind !== "builtin") return [];
-  const kept = (e.arguments.length === 2 ? e.arguments : []).map((argument) => ({
+  const kept = (e.arguments.length > 1 ? e.arguments : []).map((argument) => ({
     // An argument like `if p then a else b` would take in the text after the call.
     ...rewritten(e, source.slice(argument.span), isSimple(argument) ? OPERAND : 0, parent),
     description: `${quoted(source, e.span)} to ${quoted(source, argument.span)}`,
@@ -215,6 +226,7 @@ function levelRequired(e: Expr, parent: Expr | undefined): number {
 }
 
 function levelBeside(operator: BinaryOperator, side: "left" | "right"): number {
+  if (isBitOperator(operator)) return prefixLevelOf("-");
   const level = levelOf(operator);
   return !isNonAssociative(level) && side === (operator === "=>" ? "right" : "left") ? level : level + 1;
 }

@@ -1,4 +1,5 @@
 import { takeVaried } from "../base/take-varied.js";
+import { withShownValue } from "../engine/bit-words.js";
 import type { Datum } from "../engine/datum.js";
 import { nearestFirst } from "../engine/nearest-first.js";
 import type { Trace, Wait, WaitingWay } from "../engine/result.js";
@@ -177,7 +178,9 @@ function formatGroup(wait: Wait, processes: readonly string[]): string {
 function formatValues({ reason, text, process }: Wait, { parts, bindings, parameters = [] }: WaitingWay): string {
   const unexplained = text.split(/\W+/).filter((word) => parts.every((part) => part.text !== word));
   const used = process ? [] : parameters.filter(({ name }) => unexplained.includes(name));
-  const named = [...used, ...bindings].map(({ name, value }) => ({ text: name, value }));
-  const values = [...named, ...parts].map(({ text, value }) => `${formatOneLine(text)} is ${formatDatum(value)}`);
+  const named = [...used, ...bindings].map(({ name, ...rest }) => ({ text: name, ...rest }));
+  const values = [...named, ...parts]
+    .map(withShownValue)
+    .map(({ text, value }) => `${formatOneLine(text)} is ${formatDatum(value)}`);
   return [...new Set(values)].join(", ") + (reason === "full" ? ", which is full" : "");
 }

@@ -1,3 +1,4 @@
+import { withShownValue } from "../engine/bit-words.js";
 import { withoutLayout } from "../engine/remarks/phrases.js";
 import type { Explanation, Failing, Trace } from "../engine/result.js";
 import type { Fault, Part } from "../engine/transition-system.js";
@@ -38,7 +39,7 @@ export function listShownParts(parts: readonly Part[]): Part[] {
   });
   const isRepeated = ({ text, value }: Part): boolean =>
     equations.some(([left, right]) => left === formatOneLine(text) && right === formatBrief(value, MAX_VALUE_LENGTH));
-  return parts.filter((part) => !isGenerated(part) && !isRepeated(part));
+  return parts.filter((part) => !isGenerated(part) && !isRepeated(part)).map(withShownValue);
 }
 
 /** Lists the parts of an expression with their values. */

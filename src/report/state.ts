@@ -1,4 +1,5 @@
 import { present } from "../base/present.js";
+import { shownValues } from "../engine/bit-words.js";
 import type { Datum } from "../engine/datum.js";
 import { waitingWritesIn } from "../engine/memory/buffers.js";
 import type { Trace, TraceVariable } from "../engine/result.js";
@@ -57,10 +58,11 @@ export interface StateLine {
 /** Returns the lines of a whole state, in the order of declaration. Parts share a line if all or none changed. */
 export function formatStateLines(
   trace: Trace,
-  values: readonly Datum[],
-  before: readonly Datum[] = values,
+  state: readonly Datum[],
+  previous: readonly Datum[] = state,
   slots?: readonly number[],
 ): StateLine[] {
+  const [values, before] = [shownValues(state, trace.variables), shownValues(previous, trace.variables)];
   const [positions, earlier] = [positionsIn(trace, values), positionsIn(trace, before)];
   const called = positions.flatMap(({ calls }) => calls.map(({ procedure }) => procedure));
   const isUnused = ({ procedure }: TraceVariable): boolean =>

@@ -1,3 +1,4 @@
+import { withBits } from "../engine/bit-words.js";
 import type { Datum } from "../engine/datum.js";
 import { asLabelStep } from "../engine/label-step.js";
 import type { MessageEvent, NamedValue, Trace, TraceState, TraceStep } from "../engine/result.js";
@@ -71,10 +72,11 @@ export function formatBranches({ isCrash, branches = [] }: TraceStep): string {
 /** Formats the calls and returns of a step: `calls rpc(1, stock)`, `rpc returns ok`. */
 export function formatCalls({ calls = [] }: TraceStep): string[] {
   const brief = (value: Datum): string => formatBrief(value, MAX_CALL_VALUE);
-  return calls.map(({ kind, procedure, arguments: given = [], result }) => {
+  return calls.map(({ kind, procedure, arguments: given = [], result, words }) => {
     const name = sanitize(procedure);
-    if (kind === "return") return result === undefined ? `${name} returns` : `${name} returns ${brief(result)}`;
-    const texts = given.map((each) => ("text" in each ? sanitize(each.text) : brief(each.value)));
+    if (kind === "return")
+      return result === undefined ? `${name} returns` : `${name} returns ${brief(withBits(result, words))}`;
+    const texts = given.map((each) => ("text" in each ? sanitize(each.text) : brief(withBits(each.value, each.words))));
     return `calls ${name}(${texts.join(", ")})`;
   });
 }

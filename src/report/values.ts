@@ -1,3 +1,4 @@
+import { withShownValue } from "../engine/bit-words.js";
 import type { Datum } from "../engine/datum.js";
 import { isFieldName, type LanguageName, type Notation, notationOf } from "../engine/notation.js";
 import type { NamedValue } from "../engine/result.js";
@@ -70,5 +71,7 @@ export function formatField(name: string): string {
  * iteration.
  */
 export function formatBindings(bindings: readonly NamedValue[]): string {
-  return [...new Set(bindings.map(({ name, value }) => `${sanitize(name)} = ${formatDatum(value)}`))].join(", ");
+  return [
+    ...new Set(bindings.map(withShownValue).map(({ name, value }) => `${sanitize(name)} = ${formatDatum(value)}`)),
+  ].join(", ");
 }

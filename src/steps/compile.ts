@@ -13,7 +13,6 @@ import { examineConstants } from "../typed/interpreter/semantics/program.js";
 import { errorsInRepairedSpec } from "./check-repaired-spec.js";
 import { type Chosen, chooseModel, type EachChoice, type ModelChoice } from "./choose-model.js";
 import { evaluateSet, locateFalseAssumption, type TypedChoice } from "./combinations.js";
-import { withPossibleBitOperators } from "./errors/bit-operators.js";
 import { noClaims } from "./errors/claims.js";
 import { fixOf, withFix } from "./errors/fixes.js";
 import { partByItself } from "./errors/parts.js";
@@ -118,10 +117,7 @@ function createSourceCompiler(file: Source, read: CompileOptions["read"], origin
   const parsed = parse(file);
   if (parsed.spec === undefined) {
     const { repaired, diagnostics } = parsed;
-    const errors =
-      repaired === undefined
-        ? withPossibleBitOperators(diagnostics)
-        : errorsInRepairedSpec(repaired, file, diagnostics);
+    const errors = repaired === undefined ? diagnostics : errorsInRepairedSpec(repaired, file, diagnostics);
     const wrong = toCompilation(undefined, [], file, errors);
     return () => wrong;
   }

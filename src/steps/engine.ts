@@ -30,6 +30,7 @@ import {
 } from "../typed/symmetry/order-dependence.js";
 import { toDatum } from "../typed/values/datum.js";
 import { symmetricIn } from "../typed/values/permute.js";
+import { wordsOf } from "../typed/values/words.js";
 import { mayReadOwnFrames } from "./crashes/own-frames.js";
 import { executedSpans } from "./executed-spans.js";
 import { readsConstrained } from "./findings/constrained-variables.js";
@@ -170,10 +171,12 @@ function symmetryOf(program: Program, claims: readonly number[], labellingLimit?
   };
 }
 
-function traceVariable({ name, role, type, scope, span, isBuffer }: Variable, model: Model): TraceVariable {
+function traceVariable(declared: Variable, model: Model): TraceVariable {
+  const { name, role, type, scope, span, isBuffer } = declared;
+  const words = wordsOf(model).ofSlot(model.variables.indexOf(declared));
   const process = "process" in role ? present(model.processes[role.process]) : undefined;
   const keyName = keyNameOf(process?.name ?? name, model);
-  const variable = { name, role: role.kind, process: process?.name, type, ...(keyName && { keyName }) };
+  const variable = { name, role: role.kind, process: process?.name, type, ...(keyName && { keyName }), ...words };
   const lanes = model.lanes?.parts.get(name) ?? [];
   if (lanes.length > 0) return { ...variable, lanes };
   if (scope === undefined) return variable;

@@ -1,3 +1,4 @@
+import { withShownValue } from "../../engine/bit-words.js";
 import type { Datum } from "../../engine/datum.js";
 import { excerptOf, type Outline } from "../../engine/outline.js";
 import type { Explanation, Failing, NamedValue, Trace, TraceStep } from "../../engine/result.js";
@@ -77,6 +78,7 @@ export function selectParts(why: Explanation, trace: Trace, { constants }: Outli
   const all = why.parts
     .filter((part) => !isGenerated(part))
     .filter(({ text }) => text.includes(".") || !(text.match(NAME) ?? []).every(isBound))
+    .map(withShownValue)
     .map(({ text, value }) => ({ text: withValues(text, why.bindings), value }));
   const parts = all.filter(({ text, value }) => text.length <= MAX_TEXT && text !== formatDatum(value));
   const hasOperands = (whole: string): boolean => parts.some(({ text }) => text !== whole && whole.includes(text));

@@ -1,9 +1,11 @@
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type { Call } from "../../typed/ir/analysis/call-graph.js";
+import { isBitOperator } from "../../typed/ir/bits.js";
 import { type Expr, type ExprNode, type Pattern, type Type, unwrapped } from "../../typed/ir/ir.js";
 import { areDisjoint } from "../order/model-graph.js";
 import { and, eq, implies, lt, neg, not, or, some, type Term } from "../terms/term.js";
+import { evaluateBits } from "./bits.js";
 import { evaluateBuiltin } from "./builtins.js";
 import { evaluateFreeChoice, isFreeChoice } from "./choices.js";
 import { evaluateEntries, evaluateFilter, evaluateFunction, evaluateMap, evaluateThe } from "./comprehensions.js";
@@ -229,6 +231,7 @@ function withEntry(expr: ExprNode<"withKey" | "withElement">, scope: Scope): Sym
 
 function evaluateArithmetic({ operator, left, right, span }: ExprNode<"arithmetic">, scope: Scope): Term {
   const [one, other] = [evaluateTerm(left, scope), evaluateTerm(right, scope)];
+  if (isBitOperator(operator)) return evaluateBits(operator, one, other, span, scope);
   if (operator === "div" || operator === "mod") demand(lt(0, other), "division", span, scope);
   return demandSafeInteger(operators[operator](one, other), span, scope);
 }

@@ -2,6 +2,7 @@ import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type { Call } from "../../typed/ir/analysis/call-graph.js";
+import { bitBounds, isBitOperator } from "../../typed/ir/bits.js";
 import {
   type Binder,
   componentsOf,
@@ -247,6 +248,8 @@ class OverflowFinder {
         return this.#ofBuiltin(expr, first, second);
       case "arithmetic": {
         const [a, b] = [greatestIn(first), greatestIn(second)];
+        if (isBitOperator(expr.operator))
+          return this.#ofResult(expr, bitBounds(expr.operator, { low: 0, high: a }, { low: 0, high: b })[1]);
         return this.#ofResult(expr, { "+": a + b, "-": a + b, "*": a && b && a * b, div: a, mod: b }[expr.operator]);
       }
       default:

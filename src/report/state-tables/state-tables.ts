@@ -1,3 +1,4 @@
+import { shownValues } from "../../engine/bit-words.js";
 import type { TraceVariable } from "../../engine/result.js";
 import { isInScope, valuesInScope } from "../../engine/scopes.js";
 import { groupBy, hasForm } from "../plain-data.js";
@@ -51,7 +52,10 @@ export class StateTables {
   layOut(state: State, before: State, { room, hidden, graphs, hasIdleKeys = false }: Choices): StateLayout {
     this.#survey.add(before);
     this.#survey.add(state);
-    const inScope = (each: State): State => ({ ...each, values: valuesInScope(this, each.values, state.values) });
+    const inScope = (each: State): State => ({
+      ...each,
+      values: shownValues(valuesInScope(this, each.values, state.values), this.variables),
+    });
     const context = { state: inScope(state), before: inScope(before), room, hasIdleKeys };
     // Only some states have the variables of a refined spec.
     const all = this.#survey.parts().filter((part) => part.role !== "mapped" || part.read(state) !== undefined);

@@ -1,19 +1,17 @@
-import type { Diagnostic } from "../../base/diagnostic.js";
+import { type Diagnostic, withAdvice } from "../../base/diagnostic.js";
 import { isOverlapping, type Source, type Span } from "../../base/source.js";
 import { originalSpan, type RepairedText } from "../syntax/recovery/repaired-text.js";
 import { subexpressions } from "../syntax/visit.js";
 import type { Type, TypedSpec } from "../typing/typed-spec.js";
 import { isNumeric } from "../typing/unify.js";
 
-/** What does the work of each sign on a set of flags. */
-const ON_SETS = new Map([
-  ["&", "a intersect b"],
-  ["|", "a union b"],
-  ["~", "Flag \\ a"],
-  ["xor", "(a \\ b) union (b \\ a)"],
+/** What does the work of each sign on sets, and on numbers. */
+const FORMS = new Map([
+  ["~", { set: "Flag \\ a", number: "a & ~b" }],
+  ["xor", { set: "(a \\ b) union (b \\ a)", number: "a ^ b" }],
 ]);
 
-/** Replaces the advice to write `and`, `or`, `not` or `!=` for a sign whose operand is a number or a set. */
+/** Replaces the advice to write `not` or `!=` for a sign whose operand is a number or a set. */
 export function withBitOperators(found: readonly Diagnostic[], typed: TypedSpec, text: RepairedText, source: Source) {
   const isOn = (sign: Span, test: (type: Type) => boolean): boolean =>
     [...typed.typeOf.keys()].some((e) => {
@@ -24,20 +22,15 @@ export function withBitOperators(found: readonly Diagnostic[], typed: TypedSpec,
       return isOverlapping(sign, originalSpan(text, { start, end })) && types.some((type) => type && test(type));
     });
   return found.map((each): Diagnostic => {
-    const instead = each.span && ON_SETS.get(source.slice(each.span));
+    const instead = each.span && FORMS.get(source.slice(each.span));
     if (each.span === undefined || instead === undefined) return each;
+    const sign = source.slice(each.span);
+    const reword = (message: string, hint: string): Diagnostic => withAdvice({ ...each, message }, { hint });
     if (isOn(each.span, ({ kind }) => kind === "set"))
-      return { ...each, message: `there is no \`${source.slice(each.span)}\` for sets`, hint: `write \`${instead}\`` };
+      return reword(`there is no \`${sign}\` for sets`, `write \`${instead.set}\``);
     if (!isOn(each.span, isNumeric)) return each;
-    const hint = `store a \`set of Flag\` with \`type Flag = ready | locked\`, and write \`${instead}\``;
-    return { ...each, message: "Everystep has no bit operators", hint };
-  });
-}
-
-/** Without types, `&` and `|` can be meant either way. */
-export function withPossibleBitOperators(found: readonly Diagnostic[]): readonly Diagnostic[] {
-  return found.map((each) => {
-    if (!/^write `(and|or)`, not `[&|]`$/.test(each.message)) return each;
-    return { ...each, hint: "that is for conditions; Everystep has no bit operators, so store flags in a set" };
+    if (sign === "xor") return reword("there is no `xor`", `write \`${instead.number}\``);
+    const hint = `to clear the bits of b, write \`${instead.number}\`; to flip all bits of a byte, \`a ^ 0xFF\``;
+    return reword("an integer has no width, so `~` can only follow `&`", hint);
   });
 }

@@ -62,15 +62,18 @@ export function orderOfVectors(comparison: ast.ExprNode<"binary">, type: Vector,
 /** `call`: one of `min` or `max`. */
 export function extremeOfVectors(call: ast.ExprNode<"call">, type: Vector, typed: TypedSpec): Diagnostic {
   const name = call.callee.text;
-  const [a, b] = call.arguments.map(operandText);
+  const operands = call.arguments.map(operandText);
+  const [a, b] = operands;
   const [k, v] = [freshName("k", call, typed), freshName("v", call, typed)];
-  const all = b === undefined ? a : `{${a}, ${b}}`;
+  const all = b === undefined ? a : `{${operands.join(", ")}}`;
   const pair = type.kind === "seq" ? `(_, ${v})` : `(${v}, _)`;
   const ofPairs = `(let ${pair} = ${name}(${asMeant(v, type)} for ${v} in ${all}): ${v})`;
   const whole = b === undefined || type.kind === "seq" ? ofPairs : `${name}(${all})`;
   const isPlain = b !== undefined && !isMap(type);
   const present = isMap(type) ? ` when ${v}[${k}] != none` : "";
-  const entry = isPlain ? `${name}(${a}[${k}], ${b}[${k}])` : `${name}(${v}[${k}] for ${v} in ${all}${present})`;
+  const entry = isPlain
+    ? `${name}(${operands.map((each) => `${each}[${k}]`).join(", ")})`
+    : `${name}(${v}[${k}] for ${v} in ${all}${present})`;
   const keys = isPlain ? `domain(${a})` : `union(domain(${v}) for ${v} in ${all})`;
   const merged = type.kind === "seq" ? `[${entry} for ${k} in ${keys}]` : `[${k} in ${keys}: ${entry}]`;
   const w = freshName("w", call, typed);

@@ -38,8 +38,16 @@ export function secondRun({ text, span }: Name, first: Span): Diagnostic {
 }
 
 export function runTooLong(span: Span): Diagnostic {
-  const hint = "replace a stretch of steps by `until`";
+  const hint = "replace a stretch of steps by `until`, or equal lines by `repeat 9 times Tick`";
   return error("E0660", span, `a run has at most ${limits.runLines.value} lines`, { hint });
+}
+
+/** The most lines of a run, with each `repeat` written out. */
+export const MAX_REPEATED = 10_000;
+
+export function notACount(span: Span): Diagnostic {
+  const hint = `with each \`repeat\` written out, a run has at most ${MAX_REPEATED} lines`;
+  return error("E0660", span, "`repeat` needs a constant number that is neither negative nor too large", { hint });
 }
 
 export function unknownStepOfRun({ text, span }: Name, steps: readonly string[]): Diagnostic {

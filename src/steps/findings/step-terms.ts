@@ -6,6 +6,7 @@ import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame, UnboundName } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { withinWork } from "../../typed/interpreter/semantics/work.js";
+import { computeBits } from "../../typed/ir/bits.js";
 import {
   type Binder,
   type Binding,
@@ -62,6 +63,11 @@ export function stepTermsOf(model: Model): StepTerms<Expr> {
       case "match":
         return { operands: [...operands, ...testsOf(expr.subject, expr.arms)] };
       case "arithmetic":
+        if (expr.operator === "&" || expr.operator === "& ~") return { kind: "limit", operands };
+        if (expr.operator === "<<" || expr.operator === ">>") {
+          const factor = literal(computeBits("<<", 1, numberOf(expr.right) ?? 0), expr.right);
+          return { kind: expr.operator === "<<" ? "*" : "div", operands: [expr.left, factor, expr.right] };
+        }
         return { kind: OPERATORS.find((each) => each === expr.operator) ?? "arithmetic", operands };
       case "builtin":
         return { kind: CAPS.includes(expr.name) ? "limit" : undefined, operands };

@@ -103,11 +103,10 @@ export function symbolOfName(name: ast.Node, context: Context): AnySymbol {
 }
 
 function evaluateCall(expr: ast.ExprNode<"call">, context: Context): number {
-  const [left, right] = expr.arguments;
   const symbol = symbolOfName(expr.callee, context);
   const isExtreme = symbol.kind === "builtin" && (symbol.name === "min" || symbol.name === "max");
-  if (!isExtreme || left === undefined || right === undefined) return interpretBound(expr, context);
-  return (symbol.name === "min" ? Math.min : Math.max)(evaluateBound(left, context), evaluateBound(right, context));
+  if (!isExtreme || expr.arguments.length < 2) return interpretBound(expr, context);
+  return (symbol.name === "min" ? Math.min : Math.max)(...expr.arguments.map((each) => evaluateBound(each, context)));
 }
 
 /** Runs `work`, and reports a `ConstantError` in it, at most once at each position. */

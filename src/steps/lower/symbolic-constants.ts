@@ -100,8 +100,9 @@ export class SymbolicConstants {
       }
       case "call": {
         const { kind, name } = symbolOfName(expr.callee, context);
-        if (kind !== "builtin" || (name !== "min" && name !== "max")) return undefined;
-        return this.#combine(name, expr.arguments, context);
+        if (kind !== "builtin" || (name !== "min" && name !== "max") || expr.arguments.length < 2) return undefined;
+        const bounds = expr.arguments.map((each) => this.boundOf(each, context));
+        return bounds.reduce((one, other) => combineBounds(name, one, other));
       }
       case "name":
         return this.#boundOfName(expr, context);

@@ -4,6 +4,7 @@ import { type NameResolver, Scope } from "../names/scope.js";
 import { type AnySymbol, declarationSpan, type HiddenVariant } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { type Part, rename } from "./flatten.js";
+import { isYielding } from "./sync.js";
 
 /* Each file sees its own names and those of the files that it imports directly, as it writes them. */
 
@@ -11,13 +12,15 @@ import { type Part, rename } from "./flatten.js";
 export function scopeOf(r: NameResolver, part: Part, parts: readonly Part[]): Scope {
   const scope = new Scope(undefined);
   const origins = new Map<string, ast.ImportDeclaration>();
-  const add = ({ names, exports }: Part, via: ast.ImportDeclaration | undefined): void => {
+  const yielding = new Map<string, AnySymbol>();
+  const add = ({ names, exports, module }: Part, via: ast.ImportDeclaration | undefined): void => {
     for (const [written, unique] of names) {
       const symbol = r.globals.get(unique);
       if (symbol === undefined || (via !== undefined && exports.withheld.has(written))) continue;
       const name = via?.alias === undefined ? written : `${via.alias.text}.${written}`;
       const [other, origin] = [scope.find(name), origins.get(name)];
-      if (other === undefined || origin === undefined) {
+      if (via !== undefined && isYielding(written, module.path)) yielding.set(name, symbol);
+      else if (other === undefined || origin === undefined) {
         scope.add(symbol, name);
         if (via !== undefined) origins.set(name, via);
       } else if (via?.alias === undefined) {
@@ -30,6 +33,7 @@ export function scopeOf(r: NameResolver, part: Part, parts: readonly Part[]): Sc
     if (imported !== undefined) add(imported, declaration);
   }
   add(part, undefined);
+  for (const [name, symbol] of yielding) if (scope.find(name) === undefined) scope.add(symbol, name);
   return scope;
 }
 

@@ -3,6 +3,7 @@ import { takeName } from "../syntax/fresh-names.js";
 import { declaredNames, type Exports, exportsOf } from "./exports.js";
 import { withImportedExits } from "./imported-exits.js";
 import type { Loaded, Module } from "./load.js";
+import { isYielding } from "./sync.js";
 
 /*
  * Joins a spec and its imports into one list of declarations, so that the later phases know no files. Each declaration
@@ -53,7 +54,8 @@ export function flatten({ root, imported }: Loaded, shared: readonly Part[]): Fl
       if (isRoot && part.exports.withheld.has(name.text)) return { part, name, wish: name.text, rank: 0 };
       const known = given?.get(name.text);
       if (known !== undefined) return { part, name, wish: known, rank: 1 };
-      return { part, name, wish: (prefixes.get(part.module) ?? "") + name.text, rank: isRoot ? 2 : 3 };
+      const rank = isRoot ? 2 : isYielding(name.text, part.module.path) ? 4 : 3;
+      return { part, name, wish: (prefixes.get(part.module) ?? "") + name.text, rank };
     });
   });
   const taken = new Set<string>();

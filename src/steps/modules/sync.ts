@@ -161,6 +161,51 @@ atomic def swap(var word, new) {
   word := new
   return old
 }
+
+/// Adds to the word, and returns the value that it had. To subtract, add a negative number.
+atomic def fetchAdd(var word, amount) {
+  let old = word
+  word := old + amount
+  return old
+}
+
+/// Sets bits of the word, and returns the value that it had.
+atomic def fetchOr(var word, bits) {
+  let old = word
+  word := old | bits
+  return old
+}
+
+/// The threads that the kernel keeps asleep on a word. The parameter "me" is a number that no other thread uses.
+type Futex = {sleepers: set of int, isSpurious: bool}
+/// A futex whose waits end only after a wake.
+def newFutex: Futex = {sleepers: {}, isSpurious: false}
+/// A futex whose waits may also end without a wake, as after a signal, but need not.
+def spuriousFutex: Futex = {sleepers: {}, isSpurious: true}
+
+/// If the word has the expected value, sleeps until a wake. The test and going to sleep are one step.
+atomic procedure futexWait(var futex: Futex, var word: int, expected: int, me: int) {
+  test:  assert me not in futex.sleepers says "two threads use the number {me}"
+         if word != expected { return }
+         if futex.isSpurious {
+           either { futex.sleepers := futex.sleepers union {me} } or spurious { return }
+         } else {
+           futex.sleepers := futex.sleepers union {me}
+         }
+  sleep: when me not in futex.sleepers
+}
+
+/// Wakes any one sleeper. Returns false if there is none.
+atomic procedure futexWake(var futex: Futex): bool {
+  wake: if futex.sleepers == {} { return false }
+        pick thread in futex.sleepers { futex.sleepers := futex.sleepers \\ {thread} }
+        return true
+}
+
+/// Wakes all sleepers.
+atomic procedure futexWakeAll(var futex: Futex) {
+  wake: futex.sleepers := {}
+}
 `;
 
 /** The texts by their paths. */
@@ -168,6 +213,11 @@ export const BUILT_IN_FILES: ReadonlyMap<string, string> = new Map([
   [SYNC_FILE, SYNC_TEXT],
   ["atomics.steps", ATOMICS_TEXT],
 ]);
+
+/** True for the names of `atomics.steps` that give way to a spec's own, because it may be older than they are. */
+export function isYielding(name: string, path: string | undefined): boolean {
+  return path?.split("/").at(-1) === "atomics.steps" && /^fetch(Add|Or)$|^(new|spurious)?Futex$|^futexWa/.test(name);
+}
 
 export function isBuiltInText(text: string | undefined): boolean {
   return text === SYNC_TEXT || text === ATOMICS_TEXT;

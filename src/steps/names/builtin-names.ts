@@ -10,8 +10,8 @@ import type { AnySymbol } from "./symbols.js";
 const SIGNATURES = {
   size: { min: 1, max: 1, usage: "size(set)" },
   len: { min: 1, max: 1, usage: "len(seq)" },
-  min: { min: 1, max: 2, usage: "min(set)` or `min(a, b)" },
-  max: { min: 1, max: 2, usage: "max(set)` or `max(a, b)" },
+  min: { min: 1, max: Infinity, usage: "min(set)` or `min(a, b)" },
+  max: { min: 1, max: Infinity, usage: "max(set)` or `max(a, b)" },
   sum: { min: 1, max: 1, usage: "sum(set)" },
   union: { min: 1, max: 1, usage: "union(set of sets)` or `a union b" },
   head: { min: 1, max: 1, usage: "head(seq)" },

@@ -103,6 +103,8 @@ function functionHint(name: string): string | undefined {
   if (/^(is_?)?empty$/i.test(name)) return "for a sequence or a channel, write `s == []`; for a set, `s == {}`";
   if (name === "values") return "write `[f[k] for k in domain(f)]`; in the set `range(f)`, equal values count once";
   if (name === "count") return "to count, write `sum(1 for x in S when p)`; `size` counts equal values once";
+  if (/^(fetch_?(add|sub|or)|futex(_?wait|_?wake(_?all)?)?|newFutex)$/i.test(name))
+    return 'for `fetchAdd`, `fetchOr`, `futexWait` and `futexWake`, write `import "atomics.steps"`';
   if (/^(cas|swap|xchg|compare_?and_?(swap|set)|test_?and_?set)$/i.test(name))
     return 'for `cas(x, old, new)` and `swap(x, new)`, write `import "atomics.steps"`';
   if (name === "next") return INSTEAD_OF_NEXT;

@@ -5,14 +5,17 @@ import { Source } from "../../base/source.js";
 import { locateDiagnostic } from "../../base/sources/locate.js";
 import { isStateInvariant } from "../../engine/outline.js";
 import type { DeclaredRun, RunLine, Runs } from "../../engine/runs/run.js";
+import { resultOrFault } from "../../engine/transition-system.js";
 import { explainPredicate } from "../../typed/interpreter/explain/predicate.js";
 import { evaluateConstants } from "../../typed/interpreter/semantics/abstract-program.js";
+import { evaluate } from "../../typed/interpreter/semantics/expressions.js";
 import { Frame, newEnvironment, type State } from "../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { typeName } from "../../typed/ir/ir.js";
+import { hasPart } from "../../typed/ir/visit.js";
 import { compileExpressions } from "../compile-queries.js";
 import { interpret } from "../engine.js";
-import { notAClaimOfRuns, runTooLong } from "../errors/runs.js";
+import { MAX_REPEATED, notAClaimOfRuns, notACount, runTooLong } from "../errors/runs.js";
 import { notACondition } from "../errors/types.js";
 import type { Model } from "../model.js";
 import { programOfCopy, queryOf } from "../queries.js";
@@ -67,11 +70,32 @@ function compileLines(lines: readonly ast.RunLine[], model: Model, source: Sourc
     hasExpr: (expr) => compiled.has(expr),
     errors: [],
   };
-  const all = lines.flatMap((line) => compileLine(line, source.slice(line.span), model, context) ?? []);
+  const all: RunLine<State>[] = [];
+  const taken: ast.RunLine[] = [];
+  for (const line of lines) {
+    const once = compileLine(line, source.slice(line.span), model, context);
+    const count = "count" in line ? countOf(line.count, MAX_REPEATED - all.length, context) : undefined;
+    for (let round = 1; once !== undefined && round <= (count ?? 1); round++) {
+      all.push(count === undefined ? once : { ...once, text: `${once.text} (step ${round} of ${count})` });
+      taken.push(line);
+    }
+  }
   if (context.errors.length > 0) return refuse(context.errors, source);
   const copiesFor = (claims: readonly number[]) =>
-    copiesOf(model.time ? withRealNow(model, true) : model, claims, lines, context);
+    copiesOf(model.time ? withRealNow(model, true) : model, claims, taken, context);
   return { lines: all, copiesFor };
+}
+
+/** Returns how often `repeat` takes its step; 0 after an error. */
+function countOf(written: ast.Expr, most: number, { exprOf, program, errors }: RunContext): number {
+  const expr = exprOf(written);
+  const isConstant = !hasPart(expr, program.model.definitions, ({ kind }) =>
+    ["variable", "at", "enabled"].includes(kind),
+  );
+  const count = isConstant ? resultOrFault(() => evaluate(expr, new Frame(program))) : undefined;
+  if (typeof count === "number" && count >= 0 && count <= most) return count;
+  errors.push(notACount(written.span));
+  return 0;
 }
 
 function compileLine(line: ast.RunLine, text: string, model: Model, context: RunContext): RunLine<State> | undefined {

@@ -2,8 +2,8 @@ import { findOpenBracket, nestingOf, type Token } from "../syntax/tokens.js";
 
 /** After these words and signs, an expression or a declaration goes on. */
 export const OPEN: ReadonlySet<string> = new Set([
-  ..."=:,([{|<>+*\\-",
-  ...[":=", "+=", "-=", "==", "!=", "<=", ">=", "=>", "<=>", "~>", "->", "..", "++"],
+  ..."=:,([{|&^<>+*\\-",
+  ...[":=", "+=", "-=", "==", "!=", "<=", ">=", "=>", "<=>", "~>", "->", "..", "++", "&~", "& ~"],
   ...["and", "or", "not", "in", "union", "intersect", "div", "mod", "then", "else", "if", "when", "until", "always"],
   ...["eventually", "of", "for", "weak", "strong", "fair", "strongly"],
 ]);

@@ -78,6 +78,7 @@ const HELP: readonly (readonly [words: string, help: string])[] = [
   ["run", "`run r in model m { … }` writes down a behaviour, step by step. `everystep test` checks that it fits."],
   ["expect", "`expect p`: p is true in all states that fit the lines above."],
   ["refused", "`refused A(p, _)`: this step is enabled in none of the states that fit the lines above."],
+  ["repeat", "`repeat n times A` stands for n lines with the step A. `repeat n times Tick` waits n ticks."],
   ["lose", "`lose c[k]: m` is the step in which a `lossy` mailbox loses the message m."],
   ["holds", "`holds A, B`: the model expects these claims to hold."],
   ["proved", "`proved A, B`: the model expects that `everystep prove` proves A and B by induction."],

@@ -12,7 +12,7 @@ import type { Expected } from "./expected.js";
 /* Runs are not among the declarations of a spec, so the compiler resolves none of their names. */
 
 /** The first words of the lines of a run. */
-export const RUN_LINE_WORDS = ["until", "expect", "refused", "fails", "lose"];
+export const RUN_LINE_WORDS = ["until", "expect", "refused", "fails", "lose", "repeat"];
 
 /** Returns a copy in which the expressions of each run are a `show`, so that they get names and types. */
 export function withRunsAsShows(spec: ast.Spec): ast.Spec {
@@ -60,6 +60,7 @@ export function expectedInRun(before: readonly Token[], source: Source, isFirst:
   const outer = before.filter((_, at) => at > brace && findOpenBracket(before.slice(0, at)) === brace);
   const line = outer.slice(outer.findLastIndex((token, at) => beginsLine(token, outer[at - 1], source)));
   const [first, ...rest] = line.map(({ text }) => text);
+  if (first === "repeat") return last.text === "times" ? "step of a run" : undefined;
   if (first === "until" || first === "expect") return undefined;
   if (rest.length === 0 && open === brace) {
     if (first === "fails") return "broken claim";

@@ -129,7 +129,10 @@ function typeAt({ tokens, spec }: ParsedText, index: number): TokenType | undefi
 
 /** True for `run`, the first word of a line or of a step, and `crash`. Names are found before words. */
 function isWordOfRun({ text, span: { start } }: Token, run: ast.RunDeclaration): boolean {
-  if (!/^(run|expect|refused|lose|flush|flicker|crash)$/.test(text)) return false;
+  const isAfterCount = (line: ast.RunLine): boolean =>
+    "count" in line && line.count.span.end <= start && start < line.step.span.start;
+  if (text === "times") return run.lines.some(isAfterCount);
+  if (!/^(run|expect|refused|repeat|lose|flush|flicker|crash)$/.test(text)) return false;
   const steps = run.lines.flatMap((line) => ("step" in line ? [line.step, ...line.step.branches] : []));
   return [run, ...run.lines, ...steps].some(({ span }) => span.start === start);
 }

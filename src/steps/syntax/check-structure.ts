@@ -4,14 +4,16 @@ import { characterAt, type Span } from "../../base/source.js";
 import type { Binder, Expectation, Expr, ExprNode, Mapping, Pattern, Spec } from "./ast.js";
 import {
   bindsTooManyNames,
+  disputedOrder,
   doesNotAssociate,
   doneAsValue,
+  foreignPower,
   nestedTooDeeply,
   numberTooLarge,
   prefixNeedsParentheses,
   reservedWord,
 } from "./errors.js";
-import { AT_LEVEL, isNonAssociative, levelOf, prefixLevelOf } from "./operator-precedence.js";
+import { AT_LEVEL, isDisputed, isNonAssociative, levelOf, prefixLevelOf } from "./operator-precedence.js";
 import { mappedLabels } from "./visit.js";
 
 type Checked = Expr | Pattern | Expectation | Mapping;
@@ -105,13 +107,26 @@ function nodeErrors(node: Checked, labels: Set<object>): readonly Diagnostic[] {
   }
 }
 
-function binaryErrors({ operator, left, right, span }: ExprNode<"binary">): readonly Diagnostic[] {
+function binaryErrors(node: ExprNode<"binary">): readonly Diagnostic[] {
+  const { operator, left, right, span } = node;
   const level = levelOf(operator);
-  const found = [...chainErrors(left, level, operator, span)];
+  const found = [...chainErrors(left, level, operator, span), ...bitErrors(node)];
   if (right.kind === "unary" && prefixLevelOf(right.operator) < level) {
     found.push(prefixNeedsParentheses(right.span, right.operator, operator));
   }
   return found;
+}
+
+function bitErrors(node: ExprNode<"binary">): readonly Diagnostic[] {
+  const { operator, left, right } = node;
+  const isDecimal = (e: Expr, value: number) => e.kind === "int" && e.text === undefined && e.value === value;
+  if (operator === "^" && (isDecimal(left, 2) || isDecimal(left, 10) || isDecimal(right, 2)))
+    return [foreignPower(node.span)];
+  return (["left", "right"] as const).flatMap((side) => {
+    const inner = node[side];
+    if (inner.kind !== "binary" || !isDisputed(operator, inner.operator, side)) return [];
+    return disputedOrder(node.span, operator, inner.operator);
+  });
 }
 
 function negationErrors({ operand }: ExprNode<"unary">): readonly Diagnostic[] {
@@ -123,7 +138,8 @@ function negationErrors({ operand }: ExprNode<"unary">): readonly Diagnostic[] {
 function chainErrors(left: Expr, level: number, operator: string, span: Span): readonly Diagnostic[] {
   if (!isNonAssociative(level)) return [];
   if (left.kind === "binary" && levelOf(left.operator) === level) {
-    return [doesNotAssociate(span, left.operator, operator)];
+    const between = left.right.kind === "binary" ? left.right.operator : undefined;
+    return [doesNotAssociate(span, left.operator, operator, between)];
   }
   const isTest = left.kind === "at" || left.kind === "is";
   return isTest && level === AT_LEVEL ? [doesNotAssociate(span, left.kind, operator)] : [];

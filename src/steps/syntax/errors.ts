@@ -225,7 +225,6 @@ export function numberTooLarge(span: Span): Diagnostic {
 const DIFFERENCES: ReadonlyMap<string, string> = new Map([
   ["%", "`mod` is never negative. In C, Java, Go and JavaScript, `a % b` is `-(-a mod b)` if a is negative"],
   ["/", "`div` rounds down, and leaves no fraction. In C, Java and Go, `a / b` is `-(-a div b)` if a is negative"],
-  ["&", "it binds less tightly than a comparison, so put it in parentheses with its operands"],
 ]);
 
 export const READS_NEW_VALUE =
@@ -307,7 +306,12 @@ export function symmetricValueByName(span: Span, text: string, type: string, siz
   });
 }
 
-export function doesNotAssociate(span: Span, first: string, second: string): Diagnostic {
+/** `between`: the operator of the operand that the two share. */
+export function doesNotAssociate(span: Span, first: string, second: string, between?: string): Diagnostic {
+  if (between === "&" || between === "|") {
+    const hint = `to join conditions, write \`${between === "&" ? "and" : "or"}\``;
+    return error("E0125", span, `${quote(between)} combines bits, and binds more tightly than a comparison`, { hint });
+  }
   const comparisons = ["<", "<=", ">", ">=", "==", "!="];
   const isComparison = comparisons.includes(first) && comparisons.includes(second);
   const isRanking = first === "at" && ["<", "<=", ">", ">="].includes(second);
@@ -318,6 +322,13 @@ export function doesNotAssociate(span: Span, first: string, second: string): Dia
       : "add parentheses to show what belongs together";
   const pair = first === second ? quote(first) : `${quote(first)} and ${quote(second)}`;
   return error("E0125", span, `${pair} cannot be chained`, { hint });
+}
+
+/** `1 << n - 1` */
+export function disputedOrder(span: Span, outer: string, inner: string): Diagnostic {
+  return error("E0125", span, `${quote(outer)} and ${quote(inner)} need parentheses between them`, {
+    hint: "languages differ in which of them binds more tightly: add parentheses to show what belongs together",
+  });
 }
 
 export function prefixNeedsParentheses(span: Span, prefix: string, operator: string): Diagnostic {
@@ -359,7 +370,7 @@ export function foreignSend(span: Span): Diagnostic {
 /** `n ** 2`, `n ^ 2`. */
 export function foreignPower(span: Span): Diagnostic {
   return error("E0124", span, "there is no operator for powers", {
-    hint: "write out the product: `n * n`. For an exclusive or, compare two bools with `!=`",
+    hint: "write `n * n`, or `1 << n` for a power of 2. `^` is the exclusive or of bits: for that, write 2 as `0b10`",
   });
 }
 

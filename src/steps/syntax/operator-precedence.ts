@@ -1,4 +1,5 @@
 import { cover, type Span } from "../../base/source.js";
+import { isBitOperator } from "../../typed/ir/bits.js";
 import type { BinaryOperator, Expr, ExprNode, UnaryOperator } from "./ast.js";
 
 /*
@@ -31,15 +32,21 @@ const LEVEL: Readonly<Record<BinaryOperator, number>> = {
   "\\": 8,
   intersect: 9,
   "..": 10,
-  "+": 11,
-  "-": 11,
-  "++": 11,
-  "*": 12,
-  div: 12,
-  mod: 12,
+  "|": 11,
+  "^": 12,
+  "&": 13,
+  "& ~": 13,
+  "<<": 14,
+  ">>": 14,
+  "+": 15,
+  "-": 15,
+  "++": 15,
+  "*": 16,
+  div: 16,
+  mod: 16,
 };
 const LOGICAL_PREFIX = 6;
-const MINUS = 13;
+const MINUS = 17;
 /** `at` and `is` have the precedence of the comparisons. */
 export const AT_LEVEL = 7;
 
@@ -63,6 +70,14 @@ const MIN_BALANCED = 32;
 /** True if two operators of this level need parentheses between them. */
 export function isNonAssociative(level: number): boolean {
   return level === LEVEL["~>"] || level === LEVEL["<=>"] || level === AT_LEVEL || level === LEVEL[".."];
+}
+
+/** True if C, Go, Python and Rust do not all take an operation `inner` for this operand of a bit operator `outer`. */
+export function isDisputed(outer: BinaryOperator, inner: BinaryOperator, side: "left" | "right"): boolean {
+  if (!isBitOperator(outer)) return false;
+  if (!isBitOperator(inner)) return true;
+  const isShiftedMask = LEVEL[outer] === LEVEL["&"] && LEVEL[inner] === LEVEL["<<"];
+  return side === "right" && (isShiftedMask || (outer === "|" && inner === "^"));
 }
 
 /** True if the text is a binary operator. A single blank separates its words. */

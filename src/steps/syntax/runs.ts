@@ -8,7 +8,7 @@ export function runExpressions({ lines }: Pick<RunDeclaration, "lines">): readon
 
 function lineExpressions(line: RunLine): readonly Expr[] {
   if ("condition" in line) return [line.condition];
-  return "step" in line ? stepExpressions(line.step) : [];
+  return "step" in line ? definedOnly([line.count, ...stepExpressions(line.step)]) : [];
 }
 
 function stepExpressions(step: RunStep): readonly Expr[] {

@@ -36,7 +36,7 @@ const lexemes = (letter: string, blank: string): RegExp =>
       String.raw`(?<blank>(?:[\t-\r${blank}]|\u{FEFF}(?<![${letter}].)|\u{FEFF}(?![${letter}]))+)`,
       String.raw`(?<comment>\/\/[^\n]*)`,
       String.raw`(?<word>[${letter}][${letter}\d_\u0300-\u036f\u3099\u309a]*(?<!${NEGATION}))`,
-      String.raw`(?<int>\d+)`,
+      String.raw`(?<int>0x(?:_?[\da-fA-F])+|0b(?:_?[01])+|\d+)`,
       String.raw`(?<string>"[^"\n]*")`,
       String.raw`(?<open>"[^"\n]*)`,
       // A line that marks a Markdown code block, and adjacent full-width signs.
@@ -46,7 +46,7 @@ const lexemes = (letter: string, blank: string): RegExp =>
       `(?<composed>${STROKE} ?(?:==?|∈)|[=∈<>] ?${STROKE}|/∈|∈/(?!/)|[=⇐]⇒|∶=|−→|←−)`,
       // Pairs of signs with a meaning in other languages. Each begins like a symbol of this one.
       String.raw`(?<foreign>=\/=|&&|\|\||\\\/(?!\/)|\/\*|\*\/|\/\\|\/=)`,
-      String.raw`(?<symbol><=>|:=|=>|==|!=|<=|>=|~>|\.\.|\+\+|->|[()[\]{},;:=<>+*\\.'?|_-])`,
+      String.raw`(?<symbol><=>|:=|=>|==|!=|<=|>=|~>|\.\.|\+\+|->|&[ \t]*~|[()[\]{},;:=<>+*\\.'?|&^_-])`,
       String.raw`(?<other>.[\u0300-\u036f]*)`,
     ].join("|"),
     "msuy",

@@ -66,7 +66,7 @@ export class Arithmetic {
       return this.#add(expr, left, right);
     this.#noteDuration(expr, undefined);
     const [one, other] = [asNumbers(left, expr.left), asNumbers(right, expr.right)];
-    if (!isSum && operator !== "*" && one.low === one.high && other.low === other.high && other.low > 0)
+    if ((operator === "div" || operator === "mod") && one.low === one.high && other.low === other.high && other.low > 0)
       return exactly(compute(operator, one.low, other.low));
     const [low, high] = arithmeticBounds(operator, one, other);
     return { kind: "range", low: Math.max(low, -FAR), high: Math.min(high, FAR) };

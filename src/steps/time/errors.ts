@@ -39,6 +39,11 @@ const REFUSALS = {
     "instants cannot be elements of a set or keys, because old ones would merge",
     "keep them in a sequence or a channel, or as the values of a function. Count with `sum(1 for x in s when p)`",
   ],
+  latestEntry: [
+    "E0542",
+    "values with instants cannot be ordered in a set, because old ones would merge",
+    "take the latest instant itself, and build the entry from it: `Entry(max(t for Entry(t) in range(f)))`",
+  ],
   inOrder: [
     "E0542",
     "the messages of this mailbox have instants, so they have no order",

@@ -422,7 +422,7 @@ export class Inference {
       case "min":
       case "max": {
         const element = partOf(first, isFunction ? 1 : 0);
-        return isLeaf(element) ? element : requirePlain(element, expr);
+        return isLeaf(element) ? element : this.#withoutInstants(element, "latestEntry", expr);
       }
       case "head":
       case "last":

@@ -17,6 +17,7 @@ import { ERROR_TYPE, INT, isNumeric, seqOf, setOf } from "./unify.js";
 export function inferBuiltin(t: Inference, e: ast.ExprNode<"call">, name: BuiltinName, hint: Type | undefined): Type {
   const [first, second] = e.arguments;
   if (first === undefined) return t.fresh();
+  if (name === "min" || name === "max") return inferExtreme(t, name, first, e.arguments.slice(1));
   for (const superfluous of e.arguments.slice(2)) infer(t, superfluous);
   switch (name) {
     case "size":
@@ -39,9 +40,6 @@ export function inferBuiltin(t: Inference, e: ast.ExprNode<"call">, name: Builti
     }
     case "union":
       return second === undefined ? inferUnion(t, first, hint) : ERROR_TYPE;
-    case "min":
-    case "max":
-      return inferExtreme(t, name, first, second);
     case "head":
     case "last":
       return checkSequence(t, first, `\`${name}\` needs a sequence`, hint);
@@ -111,24 +109,29 @@ function requireNoSymmetric(t: Inference, e: ast.Expr, of: Type, what: string): 
   return symmetric === undefined;
 }
 
-/** `min(S)`, `min(a, b)` */
-function inferExtreme(t: Inference, name: "min" | "max", first: ast.Expr, second: ast.Expr | undefined): Type {
-  if (second === undefined) {
+/** `min(S)`, `min(a, b, c)` */
+function inferExtreme(t: Inference, name: "min" | "max", first: ast.Expr, others: readonly ast.Expr[]): Type {
+  if (others.length === 0) {
     const of = inferElements(t, first, `\`${name}\` needs a set`);
     requireOrdered(t, first, of, `\`${name}\``);
     return of;
   }
   const before = t.diagnostics.length;
-  const sides = [first, second].map((side) => {
+  const sides = [first, ...others].map((side) => {
     const type = infer(t, side);
     if (side.kind === "none") t.reportMismatch(side, type, INT, `\`${name}\` compares two values`);
     return type;
   });
-  const [left = INT, right = INT] = sides.map((type) => operandType(t, type));
-  const joined = t.types.join(left, right);
-  if (joined === undefined && t.diagnostics.length === before) reportUnlike(t, name, [first, second]);
-  if (joined !== undefined) requireOrdered(t, first, joined, `\`${name}\``);
-  return joined ?? ERROR_TYPE;
+  const types = sides.map((type) => operandType(t, type));
+  let joined = types[0] ?? INT;
+  for (const [at, other] of others.entries()) {
+    const next = t.types.join(joined, types[at + 1] ?? INT);
+    if (next === undefined && t.diagnostics.length === before) reportUnlike(t, name, [first, other]);
+    if (next === undefined) return ERROR_TYPE;
+    joined = next;
+  }
+  requireOrdered(t, first, joined, `\`${name}\``);
+  return joined;
 }
 
 function inferAppend(t: Inference, first: ast.Expr, second: ast.Expr | undefined, hint: Type | undefined): Type {

@@ -1,3 +1,4 @@
+import { isBitOperator } from "../../typed/ir/bits.js";
 import { shortText } from "../errors/quote-expression.js";
 import { differentElements, incomparable, mismatch, typeAsValue } from "../errors/types.js";
 import type * as ast from "../syntax/ast.js";
@@ -36,6 +37,13 @@ export function inferBinary(t: Inference, e: ast.ExprNode<"binary">, hint: Type 
     case "div":
     case "mod":
       return checkBoth(t, e, INT, INT, `\`${e.operator}\` divides ints`);
+    case "&":
+    case "& ~":
+    case "|":
+    case "^":
+    case "<<":
+    case ">>":
+      return inferBits(t, e);
     case "..":
       checkBoth(t, e, INT, INT, "`..` needs ints");
       return setOf(
@@ -71,6 +79,28 @@ function checkBoth(t: Inference, e: ast.ExprNode<"binary">, sides: Type, result:
   check(t, e.left, sides, but);
   check(t, e.right, sides, but);
   return result;
+}
+
+/** What does the work of a bit operator on other types. */
+const WITHOUT_BITS: Partial<Record<ast.BinaryOperator, Partial<Record<Type["kind"], string>>>> = {
+  "&": { bool: "a and b", set: "a intersect b" },
+  "& ~": { bool: "a and not b", set: "a \\ b" },
+  "|": { bool: "a or b", set: "a union b" },
+  "^": { bool: "a != b", set: "(a \\ b) union (b \\ a)" },
+};
+
+/** Reports only the first operand that is no int. */
+function inferBits(t: Inference, e: ast.ExprNode<"binary">): Type {
+  const before = t.diagnostics.length;
+  const but = `\`${e.operator}\` works on the bits of ints`;
+  for (const side of [e.left, e.right]) {
+    const type = infer(t, side, INT);
+    if (t.types.unify(type, INT) || t.diagnostics.length > before) continue;
+    const instead = WITHOUT_BITS[e.operator]?.[t.types.nonOptional(type).kind];
+    if (instead === undefined) t.reportMismatch(side, type, INT, but);
+    else t.report(mismatch(side, t.describe.value(type), but, `write \`${instead}\``));
+  }
+  return t.diagnostics.length > before ? ERROR_TYPE : INT;
 }
 
 /** `+` and `-` take ints. Other languages also use them for collections. */
@@ -305,7 +335,7 @@ export function isConstantBound(t: Inference, e: ast.Expr, visited: ReadonlySet<
 }
 
 function isArithmetic(operator: ast.BinaryOperator): boolean {
-  return ["+", "-", "*", "div", "mod"].includes(operator);
+  return ["+", "-", "*", "div", "mod"].includes(operator) || isBitOperator(operator);
 }
 
 function valuesOf(t: Inference, constant: ast.ConstDeclaration): readonly ast.Expr[] {

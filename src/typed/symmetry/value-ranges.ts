@@ -1,5 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import { bitBounds, isBitOperator } from "../ir/bits.js";
 import {
   type Binder,
   componentsOf,
@@ -197,6 +198,10 @@ function boundOfValue(value: Value): number | undefined {
 function boundOfArithmetic(expr: Extract<Expr, { kind: "arithmetic" }>, program: Program): number | undefined {
   const [left, right] = [absoluteBoundOf(expr.left, program), absoluteBoundOf(expr.right, program)];
   if (left === undefined || right === undefined) return undefined;
+  if (isBitOperator(expr.operator)) {
+    if (!isNatural(expr.left, program) || !isNatural(expr.right, program)) return undefined;
+    return ifInRange(bitBounds(expr.operator, { low: 0, high: left }, { low: 0, high: right })[1]);
+  }
   switch (expr.operator) {
     case "+":
     case "-":
@@ -218,6 +223,16 @@ function ifInRange(bound: number): number | undefined {
 function isPositive(expr: Expr, program: Program): boolean {
   if (expr.kind === "literal") return Number(expr.value) > 0;
   return expr.kind === "constant" && Number(program.constants[expr.index]) > 0;
+}
+
+/** True if the expression has no negative value. */
+function isNatural(expr: Expr, program: Program): boolean {
+  if (expr.kind === "literal") return Number(expr.value) >= 0;
+  if (expr.kind === "constant") return Number(program.constants[expr.index]) >= 0;
+  if (expr.kind !== "arithmetic")
+    return expr.type.kind === "range" && expr.type.low >= 0 && isWithinType(expr, program);
+  if (isBitOperator(expr.operator) || expr.operator === "mod") return true;
+  return expr.operator !== "-" && isNatural(expr.left, program) && isNatural(expr.right, program);
 }
 
 function boundOfType(expr: Expr, program: Program): number | undefined {

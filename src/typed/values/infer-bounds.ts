@@ -1,5 +1,6 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
+import { type BitOperator, bitBounds, isBitOperator } from "../ir/bits.js";
 import {
   ALL_INTS,
   type Arithmetic,
@@ -299,8 +300,13 @@ export class Typing {
 }
 
 /** Returns the least and the greatest result, which may be outside ±2^53. */
-export function arithmeticBounds(operator: Arithmetic, left: Type, right: Type): readonly [low: number, high: number] {
+export function arithmeticBounds(
+  operator: Arithmetic | BitOperator,
+  left: Type,
+  right: Type,
+): readonly [low: number, high: number] {
   const [a, b] = [boundsOf(left), boundsOf(right)];
+  if (isBitOperator(operator)) return bitBounds(operator, a, b);
   switch (operator) {
     case "+":
       return [a.low + b.low, a.high + b.high];

@@ -1,4 +1,5 @@
 import type { Span } from "../../../base/source.js";
+import type { BitOperator } from "../../../typed/ir/bits.js";
 
 /** `A(p, _)`: steps of an action or a process; `undefined` stands for `_`. */
 export interface StepReference extends Node {
@@ -35,7 +36,8 @@ export type BinaryOperator =
   | "++"
   | "*"
   | "div"
-  | "mod";
+  | "mod"
+  | BitOperator;
 
 /**
  * `x, y in S when p`: each pattern ranges over S independently. Elements that do not match are skipped, and so are
@@ -52,7 +54,8 @@ export type Update =
   | { readonly kind: "index"; readonly span: Span; readonly keys: readonly Expr[]; readonly value: Expr };
 
 export interface ExprOf {
-  int: { readonly value: number };
+  /** `text`: how a number that is not decimal is written. */
+  int: { readonly value: number; readonly text?: string };
   bool: { readonly value: boolean };
   none: object;
   name: { readonly text: string };
@@ -139,7 +142,7 @@ export type Pattern =
   | { readonly kind: "name"; readonly span: Span; readonly text: string }
   | { readonly kind: "none"; readonly span: Span }
   | { readonly kind: "bool"; readonly span: Span; readonly value: boolean }
-  | { readonly kind: "int"; readonly span: Span; readonly value: number }
+  | { readonly kind: "int"; readonly span: Span; readonly value: number; readonly text?: string }
   /** `== e`: the part equals a known value. */
   | { readonly kind: "equal"; readonly span: Span; readonly value: Expr }
   | VariantPattern

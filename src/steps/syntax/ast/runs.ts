@@ -11,8 +11,9 @@ export interface RunDeclaration extends Node {
 }
 
 export type RunLine = Node &
+  /** `count` is present for `repeat 3 times Tick`. */
   (
-    | { readonly kind: "step" | "refused"; readonly step: RunStep }
+    | { readonly kind: "step" | "refused"; readonly step: RunStep; readonly count?: Expr }
     | { readonly kind: "until" | "expect"; readonly condition: Expr }
     | { readonly kind: "fails"; readonly claim: Name }
   );

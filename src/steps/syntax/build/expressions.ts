@@ -47,6 +47,10 @@ function exprNode<K extends keyof ExprOf>(source: Node, kind: K, parts: ExprOf[K
   return { kind, span: spanOf(source), ...parts };
 }
 
+function numberOf(text: string): ExprOf["int"] {
+  return { value: Number(text.replaceAll("_", "")), ...(/^0[xb]/.test(text) && { text }) };
+}
+
 function prefixItems(prefixes: Node): FlatItem[] {
   return prefixes.children.map((prefix) => {
     const operator = prefix.sourceString;
@@ -83,6 +87,7 @@ function operatorOf(infix: Node): BinaryOperator {
   // Line breaks and comments may separate the two words of these operators.
   if (text.startsWith("not")) return "not in";
   if (text.startsWith("subset")) return "subset of";
+  if (text.endsWith("~")) return "& ~";
   if (!isBinaryOperator(text)) throw new Error(`no operator: ${text}`);
   return text;
 }
@@ -168,7 +173,7 @@ export const expressions: EverystepActionDict<Expr> = {
     return exprNode(this, "name", { text: "done" });
   },
   int(_digits) {
-    return exprNode(this, "int", { value: Number(this.sourceString) });
+    return exprNode(this, "int", numberOf(this.sourceString));
   },
   Call_each(callee, _open, element, _for, binders, _close) {
     const span = cover(spanOf(element), spanOf(binders));
@@ -355,8 +360,9 @@ export const patterns: EverystepActionDict<Pattern> = {
     return { kind: "bool", value: false, span: spanOf(this) };
   },
   Pattern_int(minus, digits) {
-    const value = Number(digits.sourceString);
-    return { kind: "int", value: minus.numChildren > 0 && value > 0 ? -value : value, span: spanOf(this) };
+    const number = numberOf(digits.sourceString);
+    const isNegative = minus.numChildren > 0 && number.value > 0;
+    return { kind: "int", ...(isNegative ? { value: -number.value } : number), span: spanOf(this) };
   },
   Pattern_record(_open, list, _close) {
     const fields = listOf(list).map((field) => ({ name: nameOf(field.child(0)), pattern: patternOf(field.child(2)) }));

@@ -27,7 +27,9 @@ function lineOf(line: Node): RunLine {
     return { kind, condition, span: { start, end: condition.span.end } };
   }
   const step = stepOf(last.child(0));
-  return { kind: form.ctorName === "RunLine_step" ? "step" : "refused", step, span: { start, end: step.span.end } };
+  const span = { start, end: step.span.end };
+  if (form.ctorName === "RunLine_repeat") return { kind: "step", step, count: exprOf(form.child(0).child(1)), span };
+  return { kind: form.ctorName === "RunLine_step" ? "step" : "refused", step, span };
 }
 
 function stepOf(form: Node): RunStep {

@@ -17,6 +17,7 @@ export function exprDoc(expr: Expr, ctx: PrintContext): Doc {
 function uncommentedDoc(expr: Expr, ctx: PrintContext): Doc {
   switch (expr.kind) {
     case "int":
+      return expr.text ?? String(expr.value);
     case "bool":
       return String(expr.value);
     case "none":
@@ -167,7 +168,7 @@ function binaryDoc(expr: ExprNode<"binary">, ctx: PrintContext): Doc {
     const comments = ctx.takeComments(operand.span.start);
     const doc = exprDoc(operand, ctx);
     hasBreak ||= isBroken(doc);
-    docs.push(...comments, line, `${operator} `, align(doc));
+    docs.push(...comments, line, operator === "& ~" ? operator : `${operator} `, align(doc));
     previous = operand;
   }
   return group(hasBreak, align(...docs));
@@ -285,8 +286,9 @@ export function patternText(pattern: Pattern): string {
     case "none":
       return "none";
     case "bool":
-    case "int":
       return String(pattern.value);
+    case "int":
+      return pattern.text ?? String(pattern.value);
     case "equal":
       return `== ${lineOf(pattern.value)}`;
     case "variant": {

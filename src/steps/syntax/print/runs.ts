@@ -21,7 +21,8 @@ function runDoc({ name, model, lines, span }: RunDeclaration, ctx: PrintContext)
 function lineDoc(line: RunLine, ctx: PrintContext): Doc {
   if ("condition" in line) return [`${line.kind} `, exprDoc(line.condition, ctx)];
   if (line.kind === "fails") return `fails ${line.claim.text}`;
-  return [line.kind === "refused" ? "refused " : "", (isLoss(line.step) ? lossDoc : stepDoc)(line.step, ctx)];
+  const repeat = line.count === undefined ? "" : ["repeat ", exprDoc(line.count, ctx), " times "];
+  return [line.kind === "refused" ? "refused " : repeat, (isLoss(line.step) ? lossDoc : stepDoc)(line.step, ctx)];
 }
 
 function lossDoc({ name, arguments: keys, message }: RunStep, ctx: PrintContext): Doc {

@@ -201,7 +201,7 @@ function bestRepair(failure: ParseFailure, draft: Draft): Repair | undefined {
 
 const SIGNS_BEFORE_VALUES = (
   ":= = == != < <= > >= + - ++ * \\ .. => <=> ~> and or not in union intersect div mod when if while goto to from " +
-  "holds fails proved within at"
+  "holds fails proved within at & ^"
 ).split(" ");
 
 /**

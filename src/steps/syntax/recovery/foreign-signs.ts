@@ -69,7 +69,6 @@ const TYPOGRAPHIC: Readonly<Record<string, string>> = {
 
 const FOREIGN: Readonly<Record<string, string>> = {
   "&&": "and",
-  "&": "and",
   "/\\": "and",
   "||": "or",
   "\\/": "or",

@@ -10,7 +10,6 @@ import {
   foreignExcept,
   foreignFunctionMerge,
   foreignLineBreak,
-  foreignPower,
   foreignSend,
   foreignSymbol,
   invisibleCharacter,
@@ -147,6 +146,10 @@ function repairToken(text: string, token: Token, isInString: boolean): RepairedT
     const diagnostic = foreignFunctionMerge({ start, end: start + 2 }, merge);
     return { diagnostic, edits: [blankEdit(text, { start, end: operandsEnd(text, start) })], isDoubtful: true };
   }
+  if (token.text === "&" && /[(,]\s*$/.test(lineBefore(text, start)))
+    return { diagnostic: foreignAddress(token.span), edits: [{ start, end, text: " " }] };
+  if (token.text === "!" && /(?<!&)&[ \t]*$/.test(lineBefore(text, start)))
+    return { diagnostic: foreignSymbol(token.span, "!", "~"), edits: [{ start, end, text: "~" }] };
   if (token.kind !== "unknown") return undefined;
   if (/^(?:```|~~~)/.test(token.text)) {
     return {
@@ -174,14 +177,11 @@ function repairToken(text: string, token: Token, isInString: boolean): RepairedT
   if (copy !== undefined) {
     return { diagnostic: foreignExcept(copy.word), edits: [blankEdit(text, copy.rest)], isDoubtful: true };
   }
-  if (token.text === "&" && /[(,]\s*$/.test(lineBefore(text, start)))
-    return { diagnostic: foreignAddress(token.span), edits: [{ start, end, text: " " }] };
   const channel =
     token.text === "!" && ENDS_WITH_CHANNEL_NAME.exec(lineBefore(text, start).replace(/^.*[{;]/, ""))?.[1];
   if (channel && !isReserved(channel) && !["await", "return", "assume"].includes(channel)) {
     return { diagnostic: foreignSend(token.span), edits: [{ start, end, text: " := " }] };
   }
-  if (token.text === "^") return { diagnostic: foreignPower(token.span), edits: [{ start, end, text: " * " }] };
   if (token.text === "||" && ASSIGNS.test(text.slice(end))) {
     return { diagnostic: joinedAssignments(token.span), edits: [{ start, end, text: "; " }] };
   }

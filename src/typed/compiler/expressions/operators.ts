@@ -1,5 +1,7 @@
+import type { Span } from "../../../base/source.js";
 import { ALL_INTS } from "../../../engine/types.js";
 import type { Local } from "../../../wasm/function-builder.js";
+import { type BitOperator, isBitOperator, MAX_SHIFT } from "../../ir/bits.js";
 import type { ExprNode, Type } from "../../ir/ir.js";
 import { BOOL, boundsOf, isSubtype, join, range } from "../../values/bounded-types.js";
 import { arithmeticBounds } from "../../values/infer-bounds.js";
@@ -29,7 +31,17 @@ export function evaluateArithmetic(expr: ExprNode<"arithmetic">, f: FunctionCont
   const { type: rightType, local: right } = evaluateToLocal(expr.right, f);
   const [low, high] = arithmeticBounds(operator, leftType, rightType);
   const mayOverflow = low < -MAX_INT || high > MAX_INT;
-  if (operator === "+" || operator === "-") {
+  if (isBitOperator(operator)) {
+    for (const [type, local] of [
+      [leftType, left],
+      [rightType, right],
+    ] as const) {
+      if (boundsOf(type).low >= 0) continue;
+      code.get(local).i64(0).op("i64.lt_s");
+      f.failIf(span);
+    }
+    combineBits(span, operator, left, right, mayOverflow, f);
+  } else if (operator === "+" || operator === "-") {
     code
       .get(left)
       .get(right)
@@ -51,6 +63,34 @@ export function evaluateArithmetic(expr: ExprNode<"arithmetic">, f: FunctionCont
     divide(left, right, boundsOf(leftType).low < 0, operator, f);
   }
   return f.typing.of(expr);
+}
+
+const BIT_INSTRUCTIONS = { "&": "i64.and", "|": "i64.or", "^": "i64.xor", "<<": "i64.shl", ">>": "i64.shr_u" } as const;
+
+function combineBits(
+  span: Span,
+  operator: BitOperator,
+  left: Local,
+  right: Local,
+  mayOverflow: boolean,
+  f: FunctionContext,
+): void {
+  const { code } = f;
+  if (operator === "& ~") {
+    code.get(left).get(right).i64(-1).op("i64.xor", "i64.and");
+    return;
+  }
+  const operand = f.local("i64");
+  // WebAssembly takes the length of a shift modulo 64.
+  if (operator === "<<" || operator === ">>")
+    code.get(right).i64(MAX_SHIFT).get(right).i64(MAX_SHIFT).op("i64.lt_s", "select");
+  else code.get(right);
+  code.set(operand);
+  if (operator === "<<" && mayOverflow) {
+    code.get(left).i64(MAX_INT).get(operand).op("i64.shr_u", "i64.gt_s");
+    f.failIf(span);
+  }
+  code.get(left).get(operand).op(BIT_INSTRUCTIONS[operator]);
 }
 
 /** Rounds down, while WebAssembly rounds towards 0. */

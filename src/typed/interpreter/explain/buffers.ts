@@ -4,6 +4,7 @@ import { waitingWritesIn } from "../../../engine/memory/buffers.js";
 import type { BufferedWrite, TraceStep } from "../../../engine/trace-step.js";
 import type { Action } from "../../ir/ir.js";
 import { toDatum } from "../../values/datum.js";
+import { shownAt } from "../../values/words.js";
 import type { Assignment, Frame } from "../semantics/frame.js";
 
 function writesOf({ accesses }: Frame): readonly Assignment[] {
@@ -42,7 +43,7 @@ export function asBufferStep(
   const path = write.path.map((part) => (typeof part === "string" ? `.${part}` : `[${keyText(toDatum(part))}]`));
   const place = present(variables[write.slot]).name + path.join("");
   const value = toDatum(write.value);
-  const text = datumText(value);
+  const text = datumText(shownAt(write, write.value, frame.program.model));
   const level = levelOf(frame);
   const arrival = `${place} := ${text} ${level.isSafe ? "ends" : "reaches memory"}`;
   const says = phase === "arrives" ? arrival : `${place} flickers to ${text} during a write`;

@@ -2,6 +2,7 @@ import type { CallArgument, CallEvent } from "../../../engine/trace-step.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { CallSite } from "../../ir/ir.js";
 import { toDatum } from "../../values/datum.js";
+import { wordsOf } from "../../values/words.js";
 import type { RunningProcess } from "../semantics/branches.js";
 import { evaluate } from "../semantics/expressions.js";
 import { Frame } from "../semantics/frame.js";
@@ -11,9 +12,10 @@ import { describePlace } from "./effects.js";
 export function describeCalls({ trail = [], program }: Frame, running: RunningProcess | undefined): CallEvent[] {
   return trail.flatMap((event): CallEvent[] => {
     if (!("call" in event)) return [];
-    const { kind, call, values, result } = event;
+    const { kind, call, values, result, pattern } = event;
     const head = { kind, procedure: call.procedure, path: call.path };
-    if (kind === "return") return [result === undefined ? head : { ...head, result: toDatum(result) }];
+    const words = pattern.kind === "binding" && wordsOf(program.model).ofBinding(pattern.binding);
+    if (kind === "return") return [result === undefined ? head : { ...head, result: toDatum(result), ...words }];
     const frame = new Frame(program, values);
     bindMember(running, frame);
     return [{ ...head, arguments: call.parameters.map((parameter) => describeArgument(parameter, frame, running)) }];
@@ -31,7 +33,8 @@ export function describeArgument(
   running: RunningProcess | undefined,
 ): CallArgument {
   try {
-    if (typeof value !== "string") return { name, value: toDatum(evaluate(value, frame)) };
+    if (typeof value !== "string")
+      return { name, value: toDatum(evaluate(value, frame)), ...wordsOf(frame.program.model).ofExpr(value) };
     return { name, text: (target && describePlace(target, frame, running)) ?? value };
   } catch (error) {
     // The part that a `var` argument names need not exist yet.

@@ -148,7 +148,7 @@ export function blockedAtStart(program: Program): readonly Wait[] {
       reached = Math.max(stage, reached);
       if (stage === reached) {
         const name = isValue ? present(variables[point.initialisation.slot]).name : "init";
-        const bindings = bindingsIn(frame.trail ?? []);
+        const bindings = bindingsIn(frame.trail ?? [], frame.program.model);
         blockedSteps.add("", point, frame, undefined, { owner: name, requirements: [] }, () => ({
           kind: "start",
           name,
@@ -190,7 +190,7 @@ class BlockedSteps {
     const key = `${owner} ${point.span.start}`;
     if (frame.program.model.memory && running) {
       // The branches of a split step can differ only in the order of their reads.
-      const choices = key + JSON.stringify(bindingsIn(frame.trail ?? []));
+      const choices = key + JSON.stringify(bindingsIn(frame.trail ?? [], frame.program.model));
       if (this.#choices.has(choices)) return;
       this.#choices.add(choices);
     }

@@ -8,6 +8,7 @@ import type { StepAccess, TraceStep } from "../../../engine/trace-step.js";
 import type { Expr, Model } from "../../ir/ir.js";
 import { toDatum } from "../../values/datum.js";
 import { same, type Value } from "../../values/value.js";
+import { shownAt, wordsOf } from "../../values/words.js";
 import { isPlace } from "../semantics/access.js";
 import type { RunningProcess } from "../semantics/branches.js";
 import { evaluate } from "../semantics/expressions.js";
@@ -141,7 +142,7 @@ export function describeKnown(
 ): Pick<TraceStep, "known"> {
   if (freeReads.length === 0) return {};
   const names = new PlaceNames(part.program.model, running);
-  const format = (read: Read): string => `${names.along(read).at(-1)} = ${shortText(read.value) ?? "…"}`;
+  const format = (read: Read): string => `${names.along(read).at(-1)} = ${names.valueText(read) ?? "…"}`;
   const known = new Set(freeReads.map(format));
   for (const use of part.accesses?.uses() ?? [])
     if (use.kind === "read" && !names.isInternal(use)) known.delete(format(use));
@@ -150,7 +151,7 @@ export function describeKnown(
 
 /** Undefined for a long value. */
 function formatRead({ use, name }: Effect<Read>, names: PlaceNames): string | undefined {
-  const value = shortText(use.value);
+  const value = names.valueText(use);
   return value && `reads ${name} ${names.isLabel(use) ? "at" : "="} ${value}`;
 }
 
@@ -214,7 +215,7 @@ function describeAssignment(
   reads: Map<string, Effect<Read>>,
   names: PlaceNames,
 ) {
-  const value = shortText(use.value);
+  const value = names.valueText(use);
   if (value === undefined) return undefined;
   const [source, offset] = sourceOf(use, name, names) ?? [];
   if (source !== undefined) {
@@ -223,7 +224,7 @@ function describeAssignment(
   }
   const before = reads.has(name) ? reads.get(name)?.use.value : lost;
   const isNamed = reads.has(name) && names.isCell(use);
-  const old = before === undefined || isNamed || names.isOwn(use) ? undefined : shortText(before);
+  const old = before === undefined || isNamed || names.isOwn(use) ? undefined : names.valueText(use, before);
   if (!isNamed) reads.delete(name);
   return `${name} := ${value}${old === undefined ? "" : old === value ? " (unchanged)" : ` (was ${old})`}`;
 }
@@ -266,6 +267,13 @@ class PlaceNames {
 
   isInternal({ slot }: Place): boolean {
     return isInternal(present(this.model.variables[slot]));
+  }
+
+  /** Undefined for a long value. */
+  valueText(use: Read | Assignment, value = use.value): string | undefined {
+    const text = shortText(value);
+    if (text === undefined || wordsOf(this.model).ofSlot(use.slot).words === undefined) return text;
+    return datumText(shownAt(use, value, this.model));
   }
 
   isLabel({ slot }: Place): boolean {

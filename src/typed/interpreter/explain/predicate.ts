@@ -1,12 +1,12 @@
 import { present } from "../../../base/present.js";
-import { datumText } from "../../../engine/datum-text.js";
+import { briefText, datumText } from "../../../engine/datum-text.js";
 import type { IsPassed } from "../../../engine/engine.js";
 import type { Explanation, NamedValue } from "../../../engine/result.js";
 import type { Part } from "../../../engine/transition-system.js";
 import type { Binding, Expr, ExprNode } from "../../ir/ir.js";
 import { bindingsOf, namesOfBinders } from "../../ir/visit.js";
-import { toDatum } from "../../values/datum.js";
 import { same, type Value } from "../../values/value.js";
+import { namedValue } from "../../values/words.js";
 import { forEachChoice } from "../semantics/binders.js";
 import { bindLet, holds, selectArm } from "../semantics/expressions.js";
 import type { Frame } from "../semantics/frame.js";
@@ -19,18 +19,18 @@ import { explainDisabled } from "./disabled.js";
  * a false `forall` to a counterexample with its bindings. If both sides count, both are explained. A part that is not
  * divided further is reported with its value and the values of its operands.
  */
-export function explainPredicate(predicate: Expr, frame: Frame, isPassed?: IsPassed): Explanation {
+export function explainPredicate(predicate: Expr, frame: Frame, isPassed?: IsPassed, depth = MAX_DEPTH): Explanation {
   const value = holds(predicate, frame);
-  const explainer = new PredicateExplainer(frame, false, isPassed);
+  const explainer = new PredicateExplainer(frame, false, isPassed, depth);
   explainer.explain(predicate, true);
   return { text: frame.text(predicate.span), value, bindings: explainer.bindings, parts: explainer.parts.list };
 }
 
 /** Returns witnesses and deciding parts in one list. A comparison itself is left out if its sides are listed. */
 export function decidingParts(predicate: Expr, frame: Frame): readonly Part[] {
-  const { parts, bindings } = explainPredicate(predicate, frame);
+  const { parts, bindings } = explainPredicate(predicate, frame, undefined, 0);
   const shown = COMPARISONS.has(predicate.kind) ? withoutWhole(predicate, parts, frame) : parts;
-  return [...bindings.map(({ name, value }) => ({ text: name, value })), ...shown];
+  return [...bindings.map(({ name, ...rest }) => ({ text: name, ...rest })), ...shown];
 }
 
 /** Explains each case of the quantifiers that have no witness: `flag[1]` and `flag[2]` for `exists i in S: flag[i]`. */
@@ -51,10 +51,21 @@ export function withoutWhole(whole: Expr, parts: readonly Part[], frame: Frame):
 /** The most cases of a quantifier that are searched for a witness. */
 const MAX_CASES = 1_000_000;
 const MAX_LISTED_CASES = 5;
+/** The most nested calls that are explained in the terms of their callers. */
+const MAX_DEPTH = 3;
+
+const MAX_VALUE_LENGTH = 40;
+
+/** Leaves the names of fields. */
+function withNamesReplaced(part: Part, texts: ReadonlyMap<string, string>): Part {
+  const name = /(?<![\p{L}\d_]|(?<!\.)\.)(?!(?<=[{(,] ?)[\p{L}\d_]+:)[\p{L}\d_]+/gu;
+  return { ...part, text: part.text.replace(name, (word) => texts.get(word) ?? word) };
+}
 
 interface Bound {
   readonly name: string;
   readonly value: Value;
+  readonly binding: Binding;
 }
 
 class PredicateExplainer {
@@ -69,10 +80,11 @@ class PredicateExplainer {
     readonly frame: Frame,
     readonly skipsPremises = false,
     readonly isPassed?: IsPassed,
+    readonly depth = 0,
   ) {}
 
   get bindings(): readonly NamedValue[] {
-    return this.#bound.map(({ name, value }) => ({ name, value: toDatum(value) }));
+    return this.#bound.map(({ binding, value }) => namedValue(binding, value, this.frame.program.model));
   }
 
   /** `isAlone`: this part decides by itself, so the names of definitions are unambiguous. */
@@ -166,10 +178,9 @@ class PredicateExplainer {
     left = MAX_LISTED_CASES;
     forEachChoice(expr.binders, this.frame, () => {
       const values = new Map(named().map(({ name, value }) => [name, datumText(value)]));
-      const fill = (text: string) => text.replace(/(?<![.\p{L}\d_])[\p{L}\d_]+/gu, (word) => values.get(word) ?? word);
       const own = new PredicateExplainer(this.frame);
       own.explain(expr.body, false);
-      this.cases?.push(...own.parts.list.map(({ text, value }) => ({ text: fill(text), value })));
+      this.cases?.push(...own.parts.list.map((part) => withNamesReplaced(part, values)));
       return --left > 0;
     });
   }
@@ -177,14 +188,29 @@ class PredicateExplainer {
   #explainCall(expr: ExprNode<"call">, isAlone: boolean): void {
     const { parameters, body } = present(this.frame.program.model.definitions[expr.definition]);
     this.#addLeaf(expr);
-    if (!isAlone && parameters.length > 0) return;
+    const mayBind = isAlone || parameters.length === 0;
+    if (!mayBind && this.depth === 0) return;
     bindArguments(expr, this.frame);
-    if (this.#tryBind(parameters)) this.explain(body, isAlone);
+    if (mayBind && this.#tryBind(parameters)) this.explain(body, isAlone);
+    else if (this.depth > 0) this.#explainForArguments(expr);
+  }
+
+  /** Explains one of several calls, with its arguments in place of the parameters: `now < ends[a]` for `holds(a)`. */
+  #explainForArguments(call: ExprNode<"call">): void {
+    const { parameters, body } = present(this.frame.program.model.definitions[call.definition]);
+    const inner = new PredicateExplainer(this.frame, false, undefined, this.depth - 1);
+    inner.explain(body, false);
+    const texts = new Map(inner.bindings.map(({ name, value }) => [name, briefText(value, MAX_VALUE_LENGTH)]));
+    for (const [at, { name }] of parameters.entries()) {
+      const text = this.frame.text(present(call.arguments[at]).span);
+      texts.set(name, /^[\p{L}\d_.#]+(\[.*\]|\(.*\))?$/u.test(text) ? text : `(${text})`);
+    }
+    this.parts.addDetails(inner.parts.list.map((part) => withNamesReplaced(part, texts)));
   }
 
   /** Records the values of names. Returns false and records nothing if one of them already has another value. */
   #tryBind(bindings: readonly Binding[]): boolean {
-    const bound = bindings.map((binding) => ({ name: binding.name, value: this.frame.lookUp(binding) }));
+    const bound = bindings.map((binding) => ({ name: binding.name, value: this.frame.lookUp(binding), binding }));
     const isRebound = ({ name, value }: Bound) => bound.some((each) => each.name === name && !same(each.value, value));
     if ([...this.#bound, ...this.#reserved].some(isRebound)) return false;
     this.#bound.push(...bound.filter(({ name }) => !this.#bound.some((each) => each.name === name)));

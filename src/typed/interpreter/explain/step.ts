@@ -6,10 +6,11 @@ import { writtenName } from "../../../engine/outline.js";
 import type { MessageEvent, TraceStep } from "../../../engine/result.js";
 import { isInternal } from "../../../engine/scopes.js";
 import type { Fault } from "../../../engine/transition-system.js";
-import type { Action, Binder, Executed, Expr, Label, Narration, Stepper, Template } from "../../ir/ir.js";
+import type { Action, Binder, Executed, Expr, Label, Model, Narration, Stepper, Template } from "../../ir/ir.js";
 import { eachExpr, eachTemplateExpr } from "../../ir/visit.js";
 import { toDatum } from "../../values/datum.js";
 import { asProduct, type Value } from "../../values/value.js";
+import { namedValue } from "../../values/words.js";
 import { matches } from "../semantics/binders.js";
 import type { RunningProcess } from "../semantics/branches.js";
 import { type Access, type Frame, State, type StepEvent } from "../semantics/frame.js";
@@ -48,7 +49,7 @@ export function describeStep(
   const trail = {
     ...(branches.length > 0 && { branches }),
     ...(frame.isCrash && { isCrash: true as const }),
-    bindings: bindingsIn(isComplete ? (part.trail ?? []) : events),
+    bindings: bindingsIn(isComplete ? (part.trail ?? []) : events, model),
     messages: events.flatMap((event) => messageEvent(event, frame)),
     ...witnessesOf(frame),
   };
@@ -134,9 +135,9 @@ function withAccessSentence(step: TraceStep, part: Frame, running: RunningProces
   return { ...step, says: `${actor} ${access}${step.isRetry ? ", and must test again" : ""}` };
 }
 
-export function bindingsIn(trail: readonly StepEvent[]): TraceStep["bindings"] {
+export function bindingsIn(trail: readonly StepEvent[], model: Model): TraceStep["bindings"] {
   return trail.flatMap((event) =>
-    event.kind === "name" && !event.isTemporary ? [{ name: event.binding.name, value: toDatum(event.value) }] : [],
+    event.kind === "name" && !event.isTemporary ? [namedValue(event.binding, event.value, model)] : [],
   );
 }
 

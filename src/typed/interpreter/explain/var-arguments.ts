@@ -1,9 +1,11 @@
 import { unlessThrown } from "../../../base/unless-thrown.js";
+import { withShownValue } from "../../../engine/bit-words.js";
 import { expressionText } from "../../../engine/datum-text.js";
 import { EvaluationFault, type Part } from "../../../engine/transition-system.js";
 import type { CallSite, Expr } from "../../ir/ir.js";
 import { eachExpr } from "../../ir/visit.js";
 import { toDatum } from "../../values/datum.js";
+import { wordsOf } from "../../values/words.js";
 import type { RunningProcess } from "../semantics/branches.js";
 import { evaluate } from "../semantics/expressions.js";
 import type { Frame } from "../semantics/frame.js";
@@ -35,11 +37,14 @@ const WORDS = /"(?:[^"\\]|\\.)*"|\.\.|[{,]\s*[\p{L}\p{M}\d_]+:|\.?[\p{L}\p{M}\d_
 export function describeOpenCall(call: CallSite, frame: Frame, running: RunningProcess | undefined) {
   const given = call.parameters.map((parameter) => {
     const argument = describeArgument(parameter, frame, running);
-    return { target: parameter.target, text: "text" in argument ? argument.text : expressionText(argument.value) };
+    return {
+      target: parameter.target,
+      text: "text" in argument ? argument.text : expressionText(withShownValue(argument).value),
+    };
   });
   const parts = given.flatMap(({ target, text }): Part[] => {
     const value = target && unlessThrown([EvaluationFault], () => toDatum(evaluate(target, frame)));
-    return value === undefined ? [] : [{ text, value }];
+    return value === undefined ? [] : [{ text, value, ...(target && wordsOf(frame.program.model).ofExpr(target)) }];
   });
   return { span: call.span, text: `${call.procedure}(${given.map(({ text }) => text).join(", ")})`, parts };
 }

@@ -73,6 +73,11 @@ export function notPositive(expr: Expr, divisor: Expr, value: Value, operands: r
   return fault("division", text, expr.span, operands, frame);
 }
 
+export function negativeBits(expr: Expr, operand: Expr, value: Value, frame: Frame): EvaluationFault {
+  const text = `\`${frame.text(operand.span)}\` is ${valueText(value)}, but a bit operator takes no negative number`;
+  return fault("range", text, expr.span, [operand], frame);
+}
+
 /** An access to a part of a value. `text` is the source text of that value. */
 export interface AccessTarget {
   readonly text: string;

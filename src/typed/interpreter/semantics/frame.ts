@@ -9,14 +9,15 @@ import type {
   Expr,
   MilestoneKind,
   NamedBranch,
+  Pattern,
   Sighting,
   StatementNode,
 } from "../../ir/ir.js";
 import type { ExprAtom } from "../../program/atoms.js";
 import type { Program, SiteCounters } from "../../program/program.js";
-import { toDatum } from "../../values/datum.js";
 import { summaryOf } from "../../values/evaluation-rules.js";
 import { combineHashes, hashOf, same, type Value } from "../../values/value.js";
+import { namedValue } from "../../values/words.js";
 import type { Activation } from "./recursion.js";
 
 /** An event on a branch through a step. Events are recorded only if the branch is described. */
@@ -28,7 +29,7 @@ export type StepEvent =
   | { readonly kind: "name"; readonly binding: Binding; readonly value: Value; readonly isTemporary?: true }
   /** A call or an iteration begins or ends, and so replaces the value of a named variable. */
   | { readonly kind: "scope"; readonly slot: number; readonly old: Value }
-  | (CallEvent & { readonly values: readonly Value[]; readonly result: Value | undefined })
+  | (CallEvent & { readonly values: readonly Value[]; readonly result: Value | undefined; readonly pattern: Pattern })
   | {
       readonly kind: "send" | "receive" | "lose";
       readonly channel: number;
@@ -298,7 +299,7 @@ export class Frame {
   }
 
   describeNames(bindings: readonly Binding[]): readonly NamedValue[] {
-    return bindings.map((binding) => ({ name: binding.name, value: toDatum(this.lookUp(binding)) }));
+    return bindings.map((binding) => namedValue(binding, this.lookUp(binding), this.program.model));
   }
 
   summaryOf(expr: Expr) {

@@ -1,6 +1,7 @@
 import { Set as ImmutableSet, List } from "immutable";
 import { present } from "../../../base/present.js";
 import { compute } from "../../ir/arithmetic.js";
+import { computeBits, isBitOperator } from "../../ir/bits.js";
 import type { Comparison, Expr, ExprNode } from "../../ir/ir.js";
 import {
   asInteger,
@@ -16,7 +17,7 @@ import {
   setOfSorted,
   type Value,
 } from "../../values/value.js";
-import { emptyOperand, noneWithin, noSuchPosition, notPositive, overflow } from "./errors.js";
+import { emptyOperand, negativeBits, noneWithin, noSuchPosition, notPositive, overflow } from "./errors.js";
 import { evaluate } from "./expressions.js";
 import type { Frame } from "./frame.js";
 import { contains, materializeSet } from "./sets.js";
@@ -148,10 +149,13 @@ export function evaluateArithmetic(expr: ExprNode<"arithmetic">, frame: Frame): 
   const left = asInteger(evaluate(expr.left, frame));
   const right = asInteger(evaluate(expr.right, frame));
   const operands = [expr.left, expr.right];
-  if ((expr.operator === "div" || expr.operator === "mod") && right <= 0) {
+  const { operator } = expr;
+  if ((operator === "div" || operator === "mod") && right <= 0) {
     throw notPositive(expr, expr.right, right, operands, frame);
   }
-  const result = compute(expr.operator, left, right);
+  if (isBitOperator(operator) && (left < 0 || right < 0))
+    throw negativeBits(expr, left < 0 ? expr.left : expr.right, left < 0 ? left : right, frame);
+  const result = isBitOperator(operator) ? computeBits(operator, left, right) : compute(operator, left, right);
   if (!Number.isSafeInteger(result)) throw overflow(expr, operands, frame);
   return result;
 }

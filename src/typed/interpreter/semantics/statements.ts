@@ -110,7 +110,7 @@ function recordAdded({ event, pattern, milestone, isRecalled, sightings }: State
   }
   if (event === undefined) return frame;
   const result = pattern.kind === "binding" ? frame.lookUp(pattern.binding) : undefined;
-  return frame.record({ ...event, values: frame.values, result });
+  return frame.record({ ...event, values: frame.values, result, pattern });
 }
 
 function runArm(

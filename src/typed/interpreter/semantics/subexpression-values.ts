@@ -1,10 +1,12 @@
 import { unlessThrown } from "../../../base/unless-thrown.js";
 import { expressionText } from "../../../engine/datum-text.js";
 import { EvaluationFault, type Part } from "../../../engine/transition-system.js";
+import { isBitOperator } from "../../ir/bits.js";
 import type { Expr } from "../../ir/ir.js";
 import { spelledOut } from "../../ir/short-forms.js";
 import { childrenOf } from "../../ir/visit.js";
 import { toDatum } from "../../values/datum.js";
+import { wordsOf } from "../../values/words.js";
 import { evaluate } from "./expressions.js";
 import type { Frame } from "./frame.js";
 import { PART_WORK, withinWork } from "./work.js";
@@ -15,15 +17,28 @@ const MAX_PARTS = 12;
 /** Collects parts in order, each text once. It skips literals and parts whose evaluation fails or takes long. */
 export class InformativeParts {
   readonly list: Part[] = [];
+  /** The number of details, which leave room for the other parts. */
+  #details = 0;
 
   add(expr: Expr, frame: Frame): void {
     const text = spelledOut(expr, (span) => frame.text(span));
     if (text === "" || isAddedByLowering(expr)) return;
-    if (this.list.length >= MAX_PARTS || this.list.some((part) => part.text === text)) return;
+    if (this.list.length - this.#details >= MAX_PARTS || this.list.some((part) => part.text === text)) return;
     // Such a part may fail in the same way, and would then be explained in turn.
     if (frame.activation !== undefined && frame.summaryOf(expr).hasRecursion) return;
     const value = unlessThrown([EvaluationFault], () => withinWork(PART_WORK, () => toDatum(evaluate(expr, frame))));
-    if (value !== undefined && expressionText(value) !== text) this.list.push({ text, value });
+    if (value !== undefined && expressionText(value) !== text)
+      this.list.push({ text, value, ...wordsOf(frame.program.model).ofExpr(expr) });
+  }
+
+  /** Adds the parts of the body of a definition. */
+  addDetails(parts: readonly Part[]): void {
+    for (const part of parts) {
+      const isKnown = expressionText(part.value) === part.text || this.list.some(({ text }) => text === part.text);
+      if (isKnown || this.#details >= MAX_PARTS) continue;
+      this.list.push(part);
+      this.#details += 1;
+    }
   }
 
   /** Adds the informative parts of expressions: names, look-ups and calls, but not literals. */
@@ -33,7 +48,8 @@ export class InformativeParts {
       // Lowering puts a `let` around a `fold` over a computed sequence, and around `s[i..]`.
       const inner = expr.kind === "let" && expr.body.span.start === expr.span.start ? expr.body : expr;
       const { kind } = inner.kind === "fold" || (inner.kind === "builtin" && inner.name === "slice") ? inner : expr;
-      if (REPORTED.has(kind) || also.includes(expr.kind)) this.add(expr, frame);
+      const isOnBits = expr.kind === "arithmetic" && isBitOperator(expr.operator);
+      if (REPORTED.has(kind) || isOnBits || also.includes(expr.kind)) this.add(expr, frame);
       if (isStandIn(expr, frame)) this.add(expr, frame);
       else this.addWithin(evaluableParts(expr), frame, also);
     }

@@ -1,7 +1,9 @@
+import { withBits } from "../../../engine/bit-words.js";
 import { datumText } from "../../../engine/datum-text.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Expr, Template } from "../../ir/ir.js";
 import { toDatum } from "../../values/datum.js";
+import { wordsOf } from "../../values/words.js";
 import { evaluate } from "./expressions.js";
 import { type Frame, UnboundName } from "./frame.js";
 
@@ -19,7 +21,7 @@ export function formatTemplate({ parts, condition, otherwise }: Template, frame:
 /** Formats the value of an expression. A name that this branch has not bound is printed as written. */
 function formatPart(part: Expr, frame: Frame): string {
   try {
-    return datumText(toDatum(evaluate(part, frame)));
+    return datumText(withBits(toDatum(evaluate(part, frame)), wordsOf(frame.program.model).ofExpr(part).words));
   } catch (error) {
     if (error instanceof UnboundName) return `{${frame.text(part.span)}}`;
     if (error instanceof EvaluationFault) return `(${error.fault.message})`;

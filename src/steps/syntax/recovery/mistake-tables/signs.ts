@@ -50,10 +50,14 @@ export const SIGNS: readonly string[] = [
   "! | $a… - $b… | # 1 # n := |n - m| # E0124 there is no operator for absolute values # write `max(a - b, b - a)`",
   "! | [ $a… ] | # len([$a]) # n := |[1, 2]|",
   "! | $a… | # size($a) # n := |s|",
-  "! | # : # s := {x in S | x < 2} # E0122",
-  "! | # or # when n == 1 | n == 2 # E0107 # it binds loosely, so put it in parentheses with its operands",
-  "«< ! ~<» # * # n := n << 1 # E0124 Everystep has no bit operators # to shift left by one place, write `n * 2`",
-  "«> ! ~>» # div # n := n >> 1 # E0124 Everystep has no bit operators # to shift right by one place, write `n div 2`",
+  "in $s… «|» # in $s: # s := {x in S | x < 2} # E0122",
+  "$a=& «^» # $a ~ # n := n &^ 1 # E0107 to clear bits, write `a & ~b`",
+  "> ~> ~> # >> # n := n >>> 1",
+  "$x→ «$o=|/&/^ ~=» $e‥ # $x := $x $o ($e) # n |= 2 # E0124 there is no `$0` # write `$ours`",
+  "$x→ «< ~<=» $e‥ # $x := $x << ($e) # n <<= 1 # E0124 there is no `$0` # write `$ours`",
+  "$x→ «> ~>=» $e‥ # $x := $x >> ($e) # n >>= 1 # E0124 there is no `$0` # write `$ours`",
+  ".. $a… «| $b=x/1» # .. ($a | $b) # var w: 0..N | 8 = 0 # E0125 a bound with `|` needs parentheses # write `$ours`",
+  ".. $a… «< ~< $b=x/1» # .. ($a << $b) # var w: 0..N << 2 = 0 # E0125 a bound with `<<` needs parentheses # write `$ours`",
 
   // Names, numbers and strings
   "6= # != # when n 6= 1 # E0107 write `!=`, not `6=`, which is how some PDF files copy `≠`",

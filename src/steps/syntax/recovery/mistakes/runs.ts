@@ -5,11 +5,11 @@ import { lineStart, nestingOf, type Token } from "../../tokens.js";
 import { type ParseFailure, type Repair, replace } from "../parse-failure.js";
 import { isRunHead } from "../split-declarations.js";
 
-const WORDS = ["until", "expect", "refused", "fails"];
+const WORDS = ["until", "expect", "refused", "fails", "repeat"];
 
 const LINES =
   "a line is a step such as `Take(1, _)`, `P(1): ask -> give`, `P(1) (crash)` or `lose road`, " +
-  "or `until p`, `expect p`, `refused STEP` or `fails Claim`";
+  "or `until p`, `expect p`, `repeat 9 times STEP`, `refused STEP` or `fails Claim`";
 
 /** Returns the tokens between the braces of runs. */
 export function tokensInRuns(tokens: readonly Token[]): ReadonlySet<Token> {
