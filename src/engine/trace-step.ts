@@ -75,7 +75,7 @@ export interface TraceStep {
  * A write `waits` from a step of its process until it `arrives` in memory, the oldest first. Meanwhile a safe register
  * `flickers` to other values. These two are steps of the kind `action`, whose `lane` is that process.
  */
-export interface BufferedWrite {
+export interface BufferedWrite extends WithWords {
   /** A write is `dropped` if the only writer of the cell sees that value already. */
   readonly phase: "waits" | "arrives" | "flickers" | "dropped";
   /** `flag[0]` */

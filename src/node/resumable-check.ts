@@ -6,6 +6,7 @@ import { undecidedCaveatOf } from "../engine/remarks/caveat.js";
 import type { CheckResult } from "../engine/result.js";
 import { sanitize } from "../report/printable-text.js";
 import type { CheckpointWriter, Snapshot } from "../search/packed/checkpoint.js";
+import { withoutAdditions } from "../steps/modules/sync.js";
 import { attempt } from "./attempt.js";
 import { OpenCheckpoint, refuseForeignFile, saveCheckpoint, spareOf } from "./checkpoint-file.js";
 import { changedSpec, checkpointsUnsupported, otherSpec } from "./errors.js";
@@ -110,7 +111,8 @@ export function openResumableCheck(
     get writer() {
       return writer;
     },
-    begin(texts, paths) {
+    begin(files, paths) {
+      const texts = files.map(withoutAdditions);
       const digest = digestOf(JSON.stringify(texts));
       const digests = texts.map(digestOf);
       const settings = { ...settingsOf(spec, digest, flags), digests, ...(isOfFile && { pluscal: undefined }) };

@@ -1,4 +1,4 @@
-import { withBits } from "../engine/bit-words.js";
+import { withBits, withShownValue } from "../engine/bit-words.js";
 import type { Datum } from "../engine/datum.js";
 import { asLabelStep } from "../engine/label-step.js";
 import type { MessageEvent, NamedValue, Trace, TraceState, TraceStep } from "../engine/result.js";
@@ -52,7 +52,7 @@ const MAX_WAITING_VALUE = 60;
 
 export function formatWaitingWrites({ buffered = [] }: TraceStep): string[] {
   const issued = buffered.filter(({ phase }) => phase === "waits" || phase === "dropped");
-  return issued.map(({ phase, place, value, isSafe }) => {
+  return issued.map(withShownValue).map(({ phase, place, value, isSafe }) => {
     const effect = phase === "dropped" ? "changes nothing" : isSafe ? "begins" : "waits";
     return `${sanitize(place)} := ${formatBrief(value, MAX_WAITING_VALUE)} ${effect}`;
   });

@@ -9,9 +9,9 @@ useSmallBatches();
 
 const page = textOf("docs/recipes.md");
 
-/** Returns the specs that a text shows whole, and those of which it quotes a part. */
+/** Returns the specs that a text shows whole, and those that it quotes or links to. */
 function specsOf(text: string): { name: string; text: string }[] {
-  const quoted = text.match(/(?<=^```steps specs\/recipes\/)\S+/gm) ?? [];
+  const quoted = text.match(/(?<=specs\/recipes\/)\w+\.steps/g) ?? [];
   return [...filesOf(text), ...quoted.map((name) => ({ name, text: textOf(`specs/recipes/${name}`) }))];
 }
 

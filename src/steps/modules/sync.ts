@@ -145,7 +145,7 @@ atomic procedure monitorSignal(var cond: MonitorCondition, var monitor: Monitor,
 }
 `;
 
-const ATOMICS_TEXT = `/// Atomic instructions. This file is built into Everystep.
+const FIRST_ATOMICS = `/// Atomic instructions. This file is built into Everystep.
 spec Atomics
 
 /// Compare-and-swap: if the word has the expected value, gives it the new one. Returns true if it did.
@@ -161,7 +161,9 @@ atomic def swap(var word, new) {
   word := new
   return old
 }
+`;
 
+const ATOMICS_TEXT = `${FIRST_ATOMICS}
 /// Adds to the word, and returns the value that it had. To subtract, add a negative number.
 atomic def fetchAdd(var word, amount) {
   let old = word
@@ -217,6 +219,11 @@ export const BUILT_IN_FILES: ReadonlyMap<string, string> = new Map([
 /** True for the names of `atomics.steps` that give way to a spec's own, because it may be older than they are. */
 export function isYielding(name: string, path: string | undefined): boolean {
   return path?.split("/").at(-1) === "atomics.steps" && /^fetch(Add|Or)$|^(new|spurious)?Futex$|^futexWa/.test(name);
+}
+
+/** Returns the text by which a checkpoint knows a file. Additions to a built-in file change no spec that lacks them. */
+export function withoutAdditions(text: string): string {
+  return text === ATOMICS_TEXT ? FIRST_ATOMICS : text;
 }
 
 export function isBuiltInText(text: string | undefined): boolean {

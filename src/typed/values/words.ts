@@ -24,7 +24,9 @@ type Place = string | Expr;
 const cache = new WeakMap<Model, Words>();
 
 export function wordsOf(model: Model): Words {
-  return cached(cache, model, () => new Words(model));
+  // The parts of a split step pass their values through places that all types share.
+  const written = model.memory?.original ?? model;
+  return cached(cache, written, () => new Words(written));
 }
 
 export function namedValue(binding: Binding, value: Value, model: Model): NamedValue {
@@ -68,7 +70,11 @@ class Words {
   }
 
   ofExpr(expr: Expr): WithWords {
-    return this.#describe(placeOf(expr), expr.type);
+    const own = this.#describe(placeOf(expr), expr.type);
+    if (own.words !== undefined || this.#widths.size === 0) return own;
+    // The expression of a sentence or of a query is in no class.
+    const [source] = sourcesOf(expr);
+    return source === undefined ? {} : this.ofExpr(source);
   }
 
   ofBinding({ number, type }: Binding): WithWords {
@@ -76,7 +82,8 @@ class Words {
   }
 
   ofSlot(slot: number): WithWords {
-    return this.#describe(`slot ${slot}`, present(this.model.variables[slot]).type);
+    const variable = this.model.variables[slot];
+    return variable === undefined ? {} : this.#describe(`slot ${slot}`, variable.type);
   }
 
   #describe(place: Place, type: Type): WithWords {

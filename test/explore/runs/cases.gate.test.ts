@@ -220,3 +220,24 @@ describe("with `duplicating`", () => {
     expect("steps" in followed && followed.steps.at(-1)?.state?.values).toEqual([20, 20, { seq: left }]);
   });
 });
+
+describe("repeat", () => {
+  const TIMED = `spec Timed
+    const Wait = 3
+    var due: time = now + 4
+    var n: 0..2 = 0
+    action Up { when n < 2  n += 1 }
+    action Ring { when now >= due }`;
+
+  it.each([
+    ["repeat Wait times Tick\nrefused Ring\nrepeat 1 times Tick\nRing", "fits"],
+    ["repeat Wait - 1 times Up\nrepeat 0 times Ring\nexpect n == 2", "fits"],
+    ["repeat 3 times Up", "step"],
+  ])("takes its step that often: %s", async (lines, verdict) => {
+    expect(await verdictOf(TIMED, lines)).toBe(verdict);
+  });
+
+  it.each(["n", "-1", "10001", "(Wait > 1)"])("refuses the number %s", async (count) => {
+    expect(JSON.stringify(await follow(TIMED, `repeat ${count} times Up`))).toContain("E0660");
+  });
+});

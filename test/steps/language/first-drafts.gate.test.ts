@@ -75,27 +75,6 @@ describe("following the hint works", () => {
     expect(await graph(text(formsIn(text("P | C")).join(" | ")))).toBe("3 0 1");
   });
 
-  it.each([
-    ["a & b", "{locked}"],
-    ["a | b", "{ready, locked}"],
-    ["~a", "{}"],
-    ["a xor b", "{ready}"],
-  ])("for %s on numbers", async (bits, flags) => {
-    const wrong = claimSpec(`(${bits}) == 0`, "const a = 3\nconst b = 2");
-    expect(refusal(wrong)).toEqual(["E0107 Everystep has no bit operators"]);
-    const [type, declaration, form] = formsIn(wrong);
-    const before = `${declaration}\nconst a: ${type} = {ready, locked}\nconst b: ${type} = {locked}`;
-    expect(await graph(claimSpec(`(${form}) == ${flags}`, before))).toBe("1 1 1");
-  });
-
-  it.each([
-    ["<<", 12],
-    [">>", 3],
-  ])("for %s", async (sign, value) => {
-    const text = (e: string | undefined) => claimSpec(`${e} == ${value}`, "const n = 6");
-    expect(await graph(text(formsIn(text(`n ${sign} 1`))[0]))).toBe("1 1 1");
-  });
-
   it.each(['var key: bool = "red"', "var key: string = any"])("for %s", async (wrong) => {
     const [declaration, kind] = formsIn(claimSpec("true", wrong));
     const before = `${declaration}\nvar key: ${kind} Colour = [red]`;
@@ -103,7 +82,7 @@ describe("following the hint works", () => {
   });
 
   it("and `|` between conditions is still `or`", () => {
-    expect(refusal(claimSpec("z == 1 | z == 0"))).toEqual(["E0107 write `or`, not `|`"]);
+    expect(formsIn(claimSpec("z == 1 | z == 0"))).toEqual(["or"]);
   });
 });
 

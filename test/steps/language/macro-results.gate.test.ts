@@ -158,8 +158,8 @@ describe("the result of a macro", () => {
 
 it.each([
   ["action A { when cas(x, 0, 1) }", 'import "atomics.steps"'],
-  ["const W = 0x1F  action A { when x & W == 0 }", "write `31`.*no bit operators"],
-  ["const 2W = 1\naction A { when x & 1 == 0 }", "no bit operators"],
+  ["action A { x := fetchAdd(x, 1) }", 'import "atomics.steps"'],
+  ["const W = 0o17", "write `0xF`"],
   ["type F = cleanup", "write `\\| cleanup`"],
   ["var pair: (0..1, 0..1) = (0, 1)  invariant I: pair.0 == 0", "let \\(first, _\\) = pair"],
 ])("has a hint for %s", (text, expected) => {

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { compile } from "../../../src/steps/compile.js";
 import { seeded } from "../../support/mutations.js";
 import { ReadyThreads } from "../../support/threads.js";
-import { byReference, difference, modelOf } from "./compare.js";
+import { byCompiled, byReference, difference, modelOf } from "./compare.js";
 import { unusedRules } from "./grammar.js";
 import { missing, wording } from "./rows.js";
 import { type Disagreement, run } from "./run.js";
@@ -39,6 +39,18 @@ test(`${title} (seed ${SEED}) come out the same from both engines`, {
   if (isDefault || report.specs >= 2 * DEFAULT_SPECS) expect(missing(report)).toEqual({ unused: [], untold: [] });
 });
 
+test(`specs with bit operators (seed ${SEED}) come out the same from both engines`, async () => {
+  let compared = 0;
+  for (let seed = SEED; seed < SEED + SPECS / 4; seed++) {
+    const spec = randomPiece(seeded(seed), true);
+    const model = / ([&^]|<<|>>) /.test(spec.text) ? modelOf(spec) : undefined;
+    if (model === undefined) continue;
+    expect(difference(await byReference(model, true), await byCompiled(model, true)), spec.text).toBeUndefined();
+    compared += 1;
+  }
+  expect(compared).toBeGreaterThan(SPECS / 10);
+}, 600_000);
+
 /** Rules without a meaning of their own, and refinement, which test/check/temporal/refinement.test.ts has. */
 // imports.slow.test.ts splits random specs into two files. No search reads a `narration`, a `compare` or a `proved`.
 const NOT_DRAWN =
@@ -51,7 +63,8 @@ const OF_PROOFS = /^(Expectation_proved|Every|Proved|NoDeadlock|Progress.*|Lower
 const OF_REDUCTION = /_reduced$/;
 
 /** Rules that only look ahead, and so are in no tree. */
-const LOOKAHEAD = /^(After|NextHead|StatementStart|leadingWord|wordAfterType|undeclaredWord|ConditionStart|modelWord)/;
+const LOOKAHEAD =
+  /^(After|BarredSet|NextHead|StatementStart|leadingWord|wordAfterType|undeclaredWord|ConditionStart|modelWord)/;
 
 /** They use these to tell where a line ends. */
 const OF_LINES = /^(dotsApart|lineEnd$|blank$|lastMark$|takenLast$)/;
@@ -75,7 +88,7 @@ const OF_TIME = /^((Label)?Deadline(Of)?|ChannelOption_delay)$/;
 const SHORT_FORMS = /^(Tail_notAt|Postfix_suffix|(Says|Other)?Reason|ReasonCondition)$/;
 
 /** No search reads a `run`. test/explore/runs.test.ts follows them. */
-const OF_RUNS = /^([Rr]un|Lost(Key|Message)$|lineWord$|afterBlank$|symmetricValue$)/;
+const OF_RUNS = /^([Rr]un|Repeat$|Lost(Key|Message)$|lineWord$|afterBlank$|symmetricValue$)/;
 
 /** These become other forms before an engine sees them. ../language/ compares them with twins. */
 const WRITTEN_OUT =
@@ -86,6 +99,7 @@ const OF_CHECKS = /^(ModelSet|Expectation_bounded|RungBound|dimensionWord|Channe
 
 test("random specs use every rule of the grammar", () => {
   const specs = Array.from({ length: 1000 }, (_, at) => randomPiece(seeded(SEED + at)));
+  specs.push(...Array.from({ length: 50 }, (_, at) => randomPiece(seeded(SEED + at), true)));
   const excused = [
     NOT_DRAWN,
     OF_MEMORY,

@@ -340,7 +340,12 @@ function intForms(g: Gen, depth: number, scope: Scope): readonly Form[] {
     (row: string, text: string): Form =>
     () =>
       one(row, text, { 0: of(INT), 1: of(INT) });
+  const bits = ["& $1", "& ~$1", "| $1", "^ ($1)", "<< $1", ">> $1", "& 0x1_F", "| 0b101"].flatMap((rest) => [
+    two("bits", `(($0) ${rest})`),
+    two("bits", `(max($0, 0, $1) ${rest})`),
+  ]);
   return [
+    ...(g.hasBits ? [...bits, ...bits] : []),
     two("+", "($0 + $1)"),
     two("-", "($0 - $1)"),
     two("*", "($0 * $1)"),

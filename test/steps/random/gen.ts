@@ -67,6 +67,8 @@ export class Gen implements Types {
   /** True if expressions may refer to the state after a step. */
   isInStepClaim = false;
   isInDefinition = false;
+  /** True if numbers may have bit operators. */
+  hasBits = false;
 
   constructor(
     readonly random: Random,

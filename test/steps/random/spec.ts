@@ -26,8 +26,9 @@ export function declaration(row: string, text: string, parts: Readonly<Record<st
   return piece("declaration", "declaration", row, text, parts);
 }
 
-export function randomPiece(random: Random): Piece {
+export function randomPiece(random: Random, hasBits = false): Piece {
   const g = new Gen(random, random(5) === 0);
+  g.hasBits = hasBits;
   if (random(4) === 0) g.mail = randomDeclared(g, 1);
   if (g.mail !== undefined && isNodes(g.mail)) g.mail = undefined;
   const variables = variablesOf(g);

@@ -91,7 +91,7 @@ describe("the formatter makes a plain spec of one", () => {
   });
 
   test("and leaves signs of other languages to the author", () => {
-    for (const sign of ["&", "/\\", "≡"])
+    for (const sign of ["%", "/\\", "≡"])
       expect(formatted(plain.replace("and count", `${sign} count`))).toHaveProperty("diagnostics");
   });
 });

@@ -1,10 +1,11 @@
 import { present } from "../../../base/present.js";
+import type { WithWords } from "../../../engine/bit-words.js";
 import { datumText, keyText } from "../../../engine/datum-text.js";
 import { waitingWritesIn } from "../../../engine/memory/buffers.js";
 import type { BufferedWrite, TraceStep } from "../../../engine/trace-step.js";
 import type { Action } from "../../ir/ir.js";
 import { toDatum } from "../../values/datum.js";
-import { shownAt } from "../../values/words.js";
+import { shownAt, wordsOf } from "../../values/words.js";
 import type { Assignment, Frame } from "../semantics/frame.js";
 
 function writesOf({ accesses }: Frame): readonly Assignment[] {
@@ -26,7 +27,15 @@ export function describeWaitingWrites(frame: Frame): Pick<TraceStep, "buffered">
     if (dropped === undefined) buffered.push(...queue.slice(-1));
     else buffered.splice(-1, 1, { ...dropped, phase: "dropped" });
   }
-  return buffered.length > 0 ? { buffered: buffered.map((write) => ({ ...write, ...levelOf(frame) })) } : {};
+  return buffered.length > 0 ? { buffered: buffered.map((write) => ({ ...write, ...levelOf(frame), ...wordsAt(write.place, frame) })) } : {};
+}
+
+/** `place` has the form `node[1].state`. */
+function wordsAt(place: string, { program: { model } }: Frame): WithWords {
+  const slot = model.variables.findIndex(({ name }) => name === place.split(/[.[]/)[0]);
+  const { words } = wordsOf(model).ofSlot(slot);
+  const width = words?.[/\.(\w+)(\[[^.]*\])?$/.exec(place)?.[1] ?? ""];
+  return typeof width === "number" ? { words: { "": width } } : {};
 }
 
 /** Completes the step of an action that moves a waiting write, or lets its cell flicker. */

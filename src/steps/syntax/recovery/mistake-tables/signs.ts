@@ -51,7 +51,7 @@ export const SIGNS: readonly string[] = [
   "! | [ $a… ] | # len([$a]) # n := |[1, 2]|",
   "! | $a… | # size($a) # n := |s|",
   "in $s… «|» # in $s: # s := {x in S | x < 2} # E0122",
-  "$a=& «^» # $a ~ # n := n &^ 1 # E0107 to clear bits, write `a & ~b`",
+  "«$a=& $b=^» # &~ # n := n &^ 1 # E0107 to clear bits, write `a & ~b`",
   "> ~> ~> # >> # n := n >>> 1",
   "$x→ «$o=|/&/^ ~=» $e‥ # $x := $x $o ($e) # n |= 2 # E0124 there is no `$0` # write `$ours`",
   "$x→ «< ~<=» $e‥ # $x := $x << ($e) # n <<= 1 # E0124 there is no `$0` # write `$ours`",
