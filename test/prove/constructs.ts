@@ -118,7 +118,7 @@ const NUMBERS = lines(`
   (x - 2) mod y
   (x & 0b101) + 10 * (6 | y)
   ((n + 9) ^ 0b110) + 100 * ((x + 5) & ~3) + 1000 * (13 & ~y)
-  (x << N) + (y >> 1)
+  (x << 3) + (y >> 1)
   (x - 2) div 2 + 10 * ((y - 3) mod 3)
   10 * min(x, y) + max(x, p)
   min(s)

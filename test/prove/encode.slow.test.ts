@@ -117,6 +117,9 @@ test.each([
   ["sum(t) > 0", "sum(t)"],
   ["size(t) * 2 > N", "size(t) * 2 > N"],
   ["down(x) == 0", "down(n - 1)"],
+  ["x & N == 0", "x & N"],
+  ["1 << x > 0", "1 << x"],
+  ["x >> 53 == 0", "x >> 53"],
 ])("only the claim %s is refused, at its place", (condition, place) => {
   const definition = "def down(n: int): int = if n <= 0 then 0 else down(n - 1)";
   const system = encode(modelOf(`${variables}${definition}\naction A { x := 0 }\ninvariant I: ${condition}`));

@@ -64,7 +64,7 @@ const OF_REDUCTION = /_reduced$/;
 
 /** Rules that only look ahead, and so are in no tree. */
 const LOOKAHEAD =
-  /^(After|BarredSet|NextHead|StatementStart|leadingWord|wordAfterType|undeclaredWord|ConditionStart|modelWord)/;
+  /^(After|BarredSet|tupleEnd|NextHead|StatementStart|leadingWord|wordAfterType|undeclaredWord|ConditionStart|modelWord)/;
 
 /** They use these to tell where a line ends. */
 const OF_LINES = /^(dotsApart|lineEnd$|blank$|lastMark$|takenLast$)/;

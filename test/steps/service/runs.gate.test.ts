@@ -92,8 +92,8 @@ test.each([
 
 test.each([
   ["run r in model ‸", ["small", "large"]],
-  ["run r {\n  ‸", ["Grant", "Watch", "until", "expect", "refused", "fails", "lose"]],
-  ["run r {\n  expect Low\n  Gr‸\n}", ["Grant", "Watch", "until", "expect", "refused", "fails", "lose"]],
+  ["run r {\n  ‸", ["Grant", "Watch", "until", "expect", "refused", "fails", "lose", "repeat"]],
+  ["run r {\n  expect Low\n  Gr‸\n}", ["Grant", "Watch", "until", "expect", "refused", "fails", "lose", "repeat"]],
   ["run r {\n  refused ‸\n}", ["Grant", "Watch", "lose"]],
   ["run r {\n  refused lose ‸\n}", ["road"]],
   ["run r {\n  Grant(_)\n  fails ‸\n}", ["Low", "deadlock"]],

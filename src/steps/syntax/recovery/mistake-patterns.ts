@@ -176,6 +176,8 @@ function endsOf(failure: ParseFailure, part: PatternPart, index: number, isLast:
   const distance = index - failure.index;
   switch (part.kind) {
     case "statement":
+      // A type follows `var x:`.
+      if (failure.at(distance - 3).text === "var" && failure.at(distance - 1).text === ":") return [];
       return failure.isFirstOnLine(distance) || ["{", "}", ";", ":"].includes(failure.at(distance - 1).text)
         ? [index]
         : [];
