@@ -1,7 +1,7 @@
 import type { Span } from "../base/source.js";
-import type { WithWords } from "./bit-words.js";
 import type { Count, Datum } from "./datum.js";
 import type { Lane } from "./lanes.js";
+import type { WithWords } from "./language/bit-words.js";
 
 export interface NamedValue extends WithWords {
   readonly name: string;

@@ -1,8 +1,8 @@
 import { cached } from "../base/cached.js";
 import type { Span } from "../base/source.js";
-import type { WithWords } from "./bit-words.js";
 import type { Datum } from "./datum.js";
 import type { Draws } from "./draws.js";
+import type { WithWords } from "./language/bit-words.js";
 
 /*
  * The interface between the engines and the searches. An engine provides a `TransitionSystem`, and search/ explores it.

@@ -1,6 +1,6 @@
 import { takeVaried } from "../base/take-varied.js";
-import { withShownValue } from "../engine/bit-words.js";
 import type { Datum } from "../engine/datum.js";
+import { withShownValue } from "../engine/language/bit-words.js";
 import { nearestFirst } from "../engine/nearest-first.js";
 import type { Trace, Wait, WaitingWay } from "../engine/result.js";
 import { DONE, formatProcess, positionsIn } from "./algorithm-state.js";

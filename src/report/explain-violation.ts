@@ -1,4 +1,4 @@
-import { withShownValue } from "../engine/bit-words.js";
+import { withShownValue } from "../engine/language/bit-words.js";
 import { withoutLayout } from "../engine/remarks/phrases.js";
 import type { Explanation, Failing, Trace } from "../engine/result.js";
 import type { Fault, Part } from "../engine/transition-system.js";

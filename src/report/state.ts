@@ -1,6 +1,6 @@
 import { present } from "../base/present.js";
-import { shownValues } from "../engine/bit-words.js";
 import type { Datum } from "../engine/datum.js";
+import { shownValues } from "../engine/language/bit-words.js";
 import { waitingWritesIn } from "../engine/memory/buffers.js";
 import type { Trace, TraceVariable } from "../engine/result.js";
 import { isInScope, isInternal, shownName } from "../engine/scopes.js";

@@ -1,6 +1,6 @@
-import { withBits, withShownValue } from "../engine/bit-words.js";
 import type { Datum } from "../engine/datum.js";
 import { asLabelStep } from "../engine/label-step.js";
+import { withBits, withShownValue } from "../engine/language/bit-words.js";
 import type { MessageEvent, NamedValue, Trace, TraceState, TraceStep } from "../engine/result.js";
 import { groupBy, hasForm } from "./plain-data.js";
 import { sanitize } from "./printable-text.js";

@@ -1,5 +1,5 @@
-import { withShownValue } from "../engine/bit-words.js";
 import type { Datum } from "../engine/datum.js";
+import { withShownValue } from "../engine/language/bit-words.js";
 import { isFieldName, type LanguageName, type Notation, notationOf } from "../engine/notation.js";
 import type { NamedValue } from "../engine/result.js";
 import { sanitize } from "./printable-text.js";

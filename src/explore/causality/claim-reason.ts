@@ -1,5 +1,5 @@
-import { withShownValue } from "../../engine/bit-words.js";
 import type { Datum } from "../../engine/datum.js";
+import { withShownValue } from "../../engine/language/bit-words.js";
 import { excerptOf, type Outline } from "../../engine/outline.js";
 import type { Explanation, Failing, NamedValue, Trace, TraceStep } from "../../engine/result.js";
 import { formatFailing, isGenerated } from "../../report/explain-violation.js";

@@ -1,4 +1,4 @@
-import { shownValues } from "../../engine/bit-words.js";
+import { shownValues } from "../../engine/language/bit-words.js";
 import type { TraceVariable } from "../../engine/result.js";
 import { isInScope, valuesInScope } from "../../engine/scopes.js";
 import { groupBy, hasForm } from "../plain-data.js";

@@ -1,7 +1,7 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
-import { type WithWords, withBits } from "../../engine/bit-words.js";
 import type { Datum } from "../../engine/datum.js";
+import { type WithWords, withBits } from "../../engine/language/bit-words.js";
 import { isInternal } from "../../engine/scopes.js";
 import type { NamedValue } from "../../engine/trace-step.js";
 import { componentsOf } from "../../engine/types.js";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { Source } from "../../../src/base/source.js";
-import { wordText } from "../../../src/engine/bit-words.js";
+import { wordText } from "../../../src/engine/language/bit-words.js";
 import { check, compile, formatReport } from "../../../src/index.js";
 import { format } from "../../../src/steps/syntax/print.js";
 import { agree } from "../../support/compiled.js";

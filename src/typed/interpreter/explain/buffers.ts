@@ -1,6 +1,6 @@
 import { present } from "../../../base/present.js";
-import type { WithWords } from "../../../engine/bit-words.js";
 import { datumText, keyText } from "../../../engine/datum-text.js";
+import type { WithWords } from "../../../engine/language/bit-words.js";
 import { waitingWritesIn } from "../../../engine/memory/buffers.js";
 import type { BufferedWrite, TraceStep } from "../../../engine/trace-step.js";
 import type { Action } from "../../ir/ir.js";
@@ -27,7 +27,8 @@ export function describeWaitingWrites(frame: Frame): Pick<TraceStep, "buffered">
     if (dropped === undefined) buffered.push(...queue.slice(-1));
     else buffered.splice(-1, 1, { ...dropped, phase: "dropped" });
   }
-  return buffered.length > 0 ? { buffered: buffered.map((write) => ({ ...write, ...levelOf(frame), ...wordsAt(write.place, frame) })) } : {};
+  const described = buffered.map((write) => ({ ...write, ...levelOf(frame), ...wordsAt(write.place, frame) }));
+  return described.length > 0 ? { buffered: described } : {};
 }
 
 /** `place` has the form `node[1].state`. */

@@ -1,6 +1,6 @@
 import { unlessThrown } from "../../../base/unless-thrown.js";
-import { withShownValue } from "../../../engine/bit-words.js";
 import { expressionText } from "../../../engine/datum-text.js";
+import { withShownValue } from "../../../engine/language/bit-words.js";
 import { EvaluationFault, type Part } from "../../../engine/transition-system.js";
 import type { CallSite, Expr } from "../../ir/ir.js";
 import { eachExpr } from "../../ir/visit.js";

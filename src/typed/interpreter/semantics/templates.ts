@@ -1,5 +1,5 @@
-import { withBits } from "../../../engine/bit-words.js";
 import { datumText } from "../../../engine/datum-text.js";
+import { withBits } from "../../../engine/language/bit-words.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Expr, Template } from "../../ir/ir.js";
 import { toDatum } from "../../values/datum.js";

@@ -57,7 +57,8 @@ export const SIGNS: readonly string[] = [
   "$x→ «< ~<=» $e‥ # $x := $x << ($e) # n <<= 1 # E0124 there is no `$0` # write `$ours`",
   "$x→ «> ~>=» $e‥ # $x := $x >> ($e) # n >>= 1 # E0124 there is no `$0` # write `$ours`",
   ".. $a… «| $b=x/1» # .. ($a | $b) # var w: 0..N | 8 = 0 # E0125 a bound with `|` needs parentheses # write `$ours`",
-  ".. $a… «< ~< $b=x/1» # .. ($a << $b) # var w: 0..N << 2 = 0 # E0125 a bound with `<<` needs parentheses # write `$ours`",
+  ".. $a… «< ~< $b=x/1» # .. ($a << $b) # var w: 0..N << 2 = 0 # " +
+    "E0125 a bound with `<<` needs parentheses # write `$ours`",
 
   // Names, numbers and strings
   "6= # != # when n 6= 1 # E0107 write `!=`, not `6=`, which is how some PDF files copy `≠`",

@@ -1,4 +1,4 @@
-import type { Count, Datum } from "./datum.js";
+import type { Count, Datum } from "../datum.js";
 
 /* A number that a spec takes apart with bit operators is a word. Reports show its bits: `0b11000`, not `24`. */
 
