@@ -161,7 +161,7 @@ describe("a trace", () => {
       def holdsLease(c: 1..2) = isValid(ends[c])
       action Grant(c in 1..2) { ends[c] := now + 3 }
       invariant One: forall a, b in 1..2: holdsLease(a) and holdsLease(b) => a == b`);
-    expect(report).toMatch(/holdsLease\(a\) +is true[^]*now < ends\[a\] +is true[^]*now < ends\[b\] +is true/);
+    expect(report).toMatch(/holdsLease\(a\) +is true.*now < ends\[a\] +is true.*now < ends\[b\] +is true/s);
   });
 });
 
