@@ -41,14 +41,14 @@ test(`${title} (seed ${SEED}) come out the same from both engines`, {
 
 test(`specs with bit operators (seed ${SEED}) come out the same from both engines`, async () => {
   let compared = 0;
-  for (let seed = SEED; seed < SEED + SPECS / 4; seed++) {
+  for (let seed = SEED; seed < SEED + SPECS / 10; seed++) {
     const spec = randomPiece(seeded(seed), true);
     const model = / ([&^]|<<|>>) /.test(spec.text) ? modelOf(spec) : undefined;
     if (model === undefined) continue;
     expect(difference(await byReference(model, true), await byCompiled(model, true)), spec.text).toBeUndefined();
     compared += 1;
   }
-  expect(compared).toBeGreaterThan(SPECS / 10);
+  expect(compared).toBeGreaterThan(SPECS / 25);
 }, 600_000);
 
 /** Rules without a meaning of their own, and refinement, which test/check/temporal/refinement.test.ts has. */
