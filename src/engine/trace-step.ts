@@ -1,8 +1,9 @@
 import type { Span } from "../base/source.js";
 import type { Count, Datum } from "./datum.js";
 import type { Lane } from "./lanes.js";
+import type { WithWords } from "./language/bit-words.js";
 
-export interface NamedValue {
+export interface NamedValue extends WithWords {
   readonly name: string;
   readonly value: Datum;
 }
@@ -74,7 +75,7 @@ export interface TraceStep {
  * A write `waits` from a step of its process until it `arrives` in memory, the oldest first. Meanwhile a safe register
  * `flickers` to other values. These two are steps of the kind `action`, whose `lane` is that process.
  */
-export interface BufferedWrite {
+export interface BufferedWrite extends WithWords {
   /** A write is `dropped` if the only writer of the cell sees that value already. */
   readonly phase: "waits" | "arrives" | "flickers" | "dropped";
   /** `flag[0]` */
@@ -110,7 +111,8 @@ export interface MessageEvent {
   readonly message: Datum;
 }
 
-export interface CallEvent {
+/** `words` describes the result. */
+export interface CallEvent extends WithWords {
   readonly kind: "call" | "return";
   readonly procedure: string;
   /** Means this call alone after `at`: `charge.rpc`. */

@@ -2,6 +2,7 @@ import { cached } from "../base/cached.js";
 import type { Span } from "../base/source.js";
 import type { Datum } from "./datum.js";
 import type { Draws } from "./draws.js";
+import type { WithWords } from "./language/bit-words.js";
 
 /*
  * The interface between the engines and the searches. An engine provides a `TransitionSystem`, and search/ explores it.
@@ -28,7 +29,7 @@ export interface Fault {
 }
 
 /** A sub-expression as written, with its value. */
-export interface Part {
+export interface Part extends WithWords {
   readonly text: string;
   readonly value: Datum;
 }

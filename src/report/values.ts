@@ -1,4 +1,5 @@
 import type { Datum } from "../engine/datum.js";
+import { withShownValue } from "../engine/language/bit-words.js";
 import { isFieldName, type LanguageName, type Notation, notationOf } from "../engine/notation.js";
 import type { NamedValue } from "../engine/result.js";
 import { sanitize } from "./printable-text.js";
@@ -70,5 +71,7 @@ export function formatField(name: string): string {
  * iteration.
  */
 export function formatBindings(bindings: readonly NamedValue[]): string {
-  return [...new Set(bindings.map(({ name, value }) => `${sanitize(name)} = ${formatDatum(value)}`))].join(", ");
+  return [
+    ...new Set(bindings.map(withShownValue).map(({ name, value }) => `${sanitize(name)} = ${formatDatum(value)}`)),
+  ].join(", ");
 }

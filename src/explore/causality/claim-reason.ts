@@ -1,4 +1,5 @@
 import type { Datum } from "../../engine/datum.js";
+import { withShownValue } from "../../engine/language/bit-words.js";
 import { excerptOf, type Outline } from "../../engine/outline.js";
 import type { Explanation, Failing, NamedValue, Trace, TraceStep } from "../../engine/result.js";
 import { formatFailing, isGenerated } from "../../report/explain-violation.js";
@@ -77,6 +78,7 @@ export function selectParts(why: Explanation, trace: Trace, { constants }: Outli
   const all = why.parts
     .filter((part) => !isGenerated(part))
     .filter(({ text }) => text.includes(".") || !(text.match(NAME) ?? []).every(isBound))
+    .map(withShownValue)
     .map(({ text, value }) => ({ text: withValues(text, why.bindings), value }));
   const parts = all.filter(({ text, value }) => text.length <= MAX_TEXT && text !== formatDatum(value));
   const hasOperands = (whole: string): boolean => parts.some(({ text }) => text !== whole && whole.includes(text));

@@ -1,9 +1,11 @@
 import { present } from "../../../base/present.js";
 import { datumText, keyText } from "../../../engine/datum-text.js";
+import type { WithWords } from "../../../engine/language/bit-words.js";
 import { waitingWritesIn } from "../../../engine/memory/buffers.js";
 import type { BufferedWrite, TraceStep } from "../../../engine/trace-step.js";
 import type { Action } from "../../ir/ir.js";
 import { toDatum } from "../../values/datum.js";
+import { shownAt, wordsOf } from "../../values/words.js";
 import type { Assignment, Frame } from "../semantics/frame.js";
 
 function writesOf({ accesses }: Frame): readonly Assignment[] {
@@ -25,7 +27,16 @@ export function describeWaitingWrites(frame: Frame): Pick<TraceStep, "buffered">
     if (dropped === undefined) buffered.push(...queue.slice(-1));
     else buffered.splice(-1, 1, { ...dropped, phase: "dropped" });
   }
-  return buffered.length > 0 ? { buffered: buffered.map((write) => ({ ...write, ...levelOf(frame) })) } : {};
+  const described = buffered.map((write) => ({ ...write, ...levelOf(frame), ...wordsAt(write.place, frame) }));
+  return described.length > 0 ? { buffered: described } : {};
+}
+
+/** `place` has the form `node[1].state`. */
+function wordsAt(place: string, { program: { model } }: Frame): WithWords {
+  const slot = model.variables.findIndex(({ name }) => name === place.split(/[.[]/)[0]);
+  const { words } = wordsOf(model).ofSlot(slot);
+  const width = words?.[/\.(\w+)(\[[^.]*\])?$/.exec(place)?.[1] ?? ""];
+  return typeof width === "number" ? { words: { "": width } } : {};
 }
 
 /** Completes the step of an action that moves a waiting write, or lets its cell flicker. */
@@ -42,7 +53,7 @@ export function asBufferStep(
   const path = write.path.map((part) => (typeof part === "string" ? `.${part}` : `[${keyText(toDatum(part))}]`));
   const place = present(variables[write.slot]).name + path.join("");
   const value = toDatum(write.value);
-  const text = datumText(value);
+  const text = datumText(shownAt(write, write.value, frame.program.model));
   const level = levelOf(frame);
   const arrival = `${place} := ${text} ${level.isSafe ? "ends" : "reaches memory"}`;
   const says = phase === "arrives" ? arrival : `${place} flickers to ${text} during a write`;
