@@ -48,6 +48,7 @@ install_programs() {
   need debian procps pgrep
   need debian python3 python3
   need_browser
+  [ -x "${FIREFOX:-}" ] || need debian firefox-esr firefox-esr firefox
   if [ "$1" = full ]; then
     need debian z3 z3
     need conda-forge seaweedfs=4.18 weed

@@ -8,12 +8,20 @@ import { type Browser, chromium } from "playwright-core";
  * @throws Error if it is missing and `CI` is set: the tests that need it must not be skipped there
  */
 export function findChromium(): string | undefined {
+  return findBrowser("Chromium", ["chromium", "chromium-browser", "google-chrome"]);
+}
+
+/** The same for Firefox and `FIREFOX`. */
+export function findFirefox(): string | undefined {
+  return findBrowser("Firefox", ["firefox-esr", "firefox"]);
+}
+
+function findBrowser(browser: string, programs: readonly string[]): string | undefined {
+  const variable = browser.toUpperCase();
   const folders = (process.env.PATH ?? "").split(delimiter);
-  const places = folders.flatMap((folder) =>
-    ["chromium", "chromium-browser", "google-chrome"].map((name) => join(folder, name)),
-  );
-  const found = [process.env.CHROMIUM ?? "", ...places].find((path) => path !== "" && existsSync(path));
-  if (found === undefined && process.env.CI) throw new Error("there is no Chromium on the PATH, nor in CHROMIUM");
+  const places = folders.flatMap((folder) => programs.map((name) => join(folder, name)));
+  const found = [process.env[variable] ?? "", ...places].find((path) => path !== "" && existsSync(path));
+  if (found === undefined && process.env.CI) throw new Error(`there is no ${browser} on the PATH, nor in ${variable}`);
   return found;
 }
 

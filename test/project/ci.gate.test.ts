@@ -73,7 +73,7 @@ describe("with stubs for npm and npx, CI", () => {
 
 describe("before it installs the project, CI", () => {
   const tools = run("bash", ["-c", "type -P bash dirname mktemp rm grep sed sort awk cat ln mkdir"]).stdout;
-  const basics = ["node", "git", "openssl", "pgrep", "python3", "script"];
+  const basics = ["node", "git", "openssl", "pgrep", "python3", "script", "firefox"];
 
   /** Runs CI with stubs as its only programs. That of npm fails, which ends the run. */
   function start(scope: string, present: readonly string[], scripts: Record<string, string> = {}, browser = "") {
@@ -96,7 +96,7 @@ describe("before it installs the project, CI", () => {
   it.each([
     ["full", [...basics, "z3", "redis-server", "weed", "chromium"]],
     ["full", [...basics, "z3", "valkey-server", "weed", "google-chrome", "apt-get", "micromamba"]],
-    ["", ["node", "git", "pgrep", "python3", "redis-server", "chromium-headless-shell"]],
+    ["", ["node", "git", "pgrep", "python3", "redis-server", "chromium-headless-shell", "firefox-esr"]],
   ])("needs no installer for `.ci/run %s` with %j", (scope, present) => {
     expect(start(scope, present)).toMatchObject({ missing: [], called: ["npm"] });
   });
@@ -110,6 +110,11 @@ describe("before it installs the project, CI", () => {
     expect([status, missing]).toEqual([1, ["redis-server", "chromium", "z3", "weed"]]);
     expect(called).not.toContain("npm");
     expect(stdout).toMatch(/\n0 passed, 1 failed\n$/);
+  });
+
+  it("names a missing Firefox", () => {
+    const others = basics.filter((name) => name !== "firefox");
+    expect(start("", [...others, "redis-server", "chromium"]).missing).toEqual(["firefox-esr"]);
   });
 
   it("names a wrong CHROMIUM", () => {
