@@ -3,9 +3,10 @@ import type { EditorState } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { isProofVisible, isSourceVisible, showSource } from "../page/panels.js";
-import type { Session } from "../page/session/session.js";
+import type { Run, Session } from "../page/session/session.js";
 import { markedStep } from "../proof/choices.js";
 import { editableFiles, isConfig, textOf } from "../spec-texts.js";
+import type { SpecInput } from "../types.js";
 import { createEditorState, isFromSession } from "./editor-state.js";
 import { offsetOf } from "./positions.js";
 import { markSpan, markState } from "./walk-markers.js";
@@ -28,6 +29,8 @@ export function Editor({ session }: { readonly session: Session }) {
     original: session.edits.origin.peek()?.original,
     others: new Map<string, EditorState>(),
   }).current;
+  /** The latest check that has shown a state, and the spec that had been opened by then. */
+  const checked = useRef<{ run?: Run; original?: SpecInput | null }>({ original: null }).current;
   const shown = isProofVisible.value ? undefined : session.shown.value;
   const step = markedStep.value;
   const request = session.line.value;
@@ -62,8 +65,13 @@ export function Editor({ session }: { readonly session: Session }) {
     open.isUnseen = true;
   }, [editor, file, text]);
 
-  // The editor follows a step to its module, unless the user is editing or reads the configuration.
+  // The editor follows a step to its module, unless the user is editing or reads the configuration. After Check, it
+  // stays in its file until the user chooses a step.
   useEffect(() => {
+    const [run, original] = [session.run.peek(), session.edits.origin.peek()?.original];
+    const isRechecked = run !== checked.run && (original === checked.original || session.edits.isUnsaved.peek());
+    if (view !== undefined && run.kind === "done") Object.assign(checked, { run, original });
+    if (isRechecked) return;
     const target = view?.taken && (view.takenIn ?? session.spec.peek().file);
     if (target === undefined || editor?.hasFocus || isConfig(file)) return;
     if (editableFiles(session.spec.peek()).includes(target)) session.edits.showFile(target);

@@ -234,6 +234,7 @@ describe.skipIf(chromium === undefined)("the page of `everystep explore`", () =>
     for (const [name, text] of Object.entries(texts))
       write(name === old ? renamed : name, text.replace(stemOf(old), stemOf(renamed)));
     await expectText(page, ".left-out > span").toContain(`${old} is no part of the spec`);
+    expect(await page.locator(".files .conflict").allTextContents()).toEqual([old]);
     await click(page, "Keep my edits");
     await page.reload();
     await expectText(page, ".verdict.warn strong").toMatch(

@@ -282,6 +282,8 @@ class Completion {
         return keywords(OPERATORS);
       case "operator or statement":
         return [...keywords(OPERATORS), ...this.items("statement")];
+      case "rest of a label":
+        return [...keywords("within"), ...this.items("operator or statement")];
       case "branch or statement":
         return [...keywords("else or"), ...this.items("statement")];
       case "statement":

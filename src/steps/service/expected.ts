@@ -15,6 +15,8 @@ export type Expected =
   | "operator or declaration"
   | "initial value"
   | "statement"
+  /** After the first word of a statement, which can be a label. */
+  | "rest of a label"
   /** After `}`, an `if` or `either` can go on. */
   | "branch or statement"
   | "expression"
@@ -101,8 +103,11 @@ export function expectedAt(before: readonly Token[], source: Source, start: numb
   if (before.length === 0) return "declaration";
   const inRun = kind === "run" ? expectedInRun(before, source, isFirst) : undefined;
   if (inRun !== undefined) return inRun;
+  if (source.text[start - 1] !== "\n" && isStepHead(before, kind, open))
+    return { words: kind === "action" ? "within says" : "within" };
   if (open < 0 && isFirst && !OPEN.has(last))
     return source.text[start - 1] === "\n" ? "declaration" : "operator or declaration";
+  if (last === "within" && kind !== "model" && kind !== "run") return "constant";
   if (kind === "import") return before.length === 2 ? { words: "as" } : "new name";
   if (kind === "narration" && last === ".")
     return { stepOf: NARRATED.exec(source.text.slice(before.at(-4)?.span.start, start))?.[1] ?? "" };
@@ -140,6 +145,7 @@ export function expectedAt(before: readonly Token[], source: Source, start: numb
   if (bracket === "block" && last === "}" && isBlockEnd(before, kind)) return "branch or statement";
   if (bracket === "block" && (["{", ";", "skip"].includes(last) || isNext || isLabel(before, source)))
     return "statement";
+  if (bracket === "block" && mayBeLabel(before, kind, source)) return "rest of a label";
   if (!isNext && isValueEnd(before.at(-1))) return bracket === "block" ? "operator or statement" : "operator";
   const binder = before.findLast(({ text }) => text === "var" || text === "let" || text === "fold");
   const isState = kind === "var" || (kind === "process" && !hasLabel(before, source));
@@ -319,10 +325,28 @@ function isType(before: readonly Token[], kind: string): boolean {
   return [":", "of", "->"].includes(part.at(-1) ?? "") || (kind === "type" && ["=", "("].includes(part.at(-1) ?? ""));
 }
 
-/** True after `L1:` or `L1 says "…":`. */
+/** True after the name of an action or a process, or after its parameters. */
+function isStepHead(before: readonly Token[], kind: string, open: number): boolean {
+  if (open >= 0 || (kind !== "action" && kind !== "process")) return false;
+  const rest = before.slice(before.findIndex(({ text }) => text === kind) + 1);
+  const outer = rest.filter((_, index) => findOpenBracket(rest.slice(0, index)) < 0);
+  return outer.length === 1 || (outer.length === 2 && outer[1]?.text === "(");
+}
+
+function mayBeLabel(before: readonly Token[], kind: string, source: Source): boolean {
+  const hasLabels = kind === "process" || kind === "procedure";
+  return hasLabels && isValueEnd(before.at(-1)) && beginsStatement(before, -1, source);
+}
+
+/** True after `L1:`, also with `within 2` or `says "…"` in front of the colon. */
 function isLabel(before: readonly Token[], source: Source): boolean {
   if (before.at(-1)?.text !== ":") return false;
   const index = before.at(-2)?.kind === "string" ? -4 : -2;
+  return beginsStatement(before, before.at(index - 1)?.text === "within" ? index - 2 : index, source);
+}
+
+/** True if the token at a negative index is a word at the start of a statement. */
+function beginsStatement(before: readonly Token[], index: number, source: Source): boolean {
   const name = before.at(index);
   if (name?.kind !== "word") return false;
   return isFirstOnLine(source, name.span.start) || ["{", "}", ";"].includes(before.at(index - 1)?.text ?? "");
