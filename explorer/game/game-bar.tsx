@@ -7,7 +7,7 @@ import { useReply } from "../page/widgets/use-reply.js";
 import type { Walk } from "../types.js";
 import type { Standing } from "../worker/game/standing.js";
 import type { Turn } from "../worker/game.js";
-import { play, startGame, stop } from "./game.js";
+import { play, startGame, stop, takeBack } from "./game.js";
 import { hintOf } from "./hint.js";
 import { Offer } from "./offer.jsx";
 import { Review, RightModel } from "./win.jsx";
@@ -32,7 +32,7 @@ const BLANK: Known = { text: "", tone: "", mayStop: false };
 
 /** Stands in place of the verdict during a game: the goal, the claims, what to do next, and the way back. */
 export function GameBar({ session, shown, walk, turn }: GameProps) {
-  const { start, steps, end: last } = walk;
+  const { steps, end: last } = walk;
   const { goals, text, tone, mayStop } = useStanding(session, shown, walk);
   const isWon = tone === "bad";
   const isOver = isWon || typeof last === "object";
@@ -90,7 +90,7 @@ export function GameBar({ session, shown, walk, turn }: GameProps) {
       )}
       {(steps.length > 0 || last) && (
         <>
-          <button type="button" onClick={() => play(session, { start, steps: last ? steps : steps.slice(0, -1) })}>
+          <button type="button" onClick={() => takeBack(session, walk)}>
             Take back
           </button>
           <button type="button" onClick={() => startGame(session)}>

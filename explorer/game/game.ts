@@ -1,16 +1,27 @@
-import type { StepperStep } from "everystep";
+import type { StepperState, StepperStep } from "everystep";
 import { hasScene, openTab } from "../page/layout.js";
 import type { Session } from "../page/session/session.js";
 import type { Walk } from "../types.js";
 
 /* A game is the walk of the session, while `Session.isPlaying` is set. */
 
+/** By the state after a click, the number of its steps. */
+const clicks = new WeakMap<StepperState, number>();
+
 /** Makes a walk the game, with further steps. One with an error ends it. */
 export function play(session: Session, { start, steps }: Walk, next: readonly StepperStep[] = []): void {
   const longer = [...steps, ...next.filter(({ state }) => state !== undefined)];
   const end = next.find(({ state }) => state === undefined);
+  const last = next.at(-1)?.state;
+  if (last !== undefined) clicks.set(last, next.length);
   session.isPlaying.value = true;
   session.enqueue(() => session.show({ start, steps: longer, end }));
+}
+
+/** Undoes the last click. A game from a link has only its steps, so each of those counts as one. */
+export function takeBack(session: Session, { start, steps, end }: Walk): void {
+  const count = clicks.get(steps.at(-1)?.state ?? start) ?? 1;
+  play(session, { start, steps: end ? steps : steps.slice(0, -count) });
 }
 
 /** Lets the last state of a game last for ever. */

@@ -7,7 +7,11 @@ import type { Turn } from "../worker/game.js";
 const HINTED_MOVES = 2;
 
 /** Says what to do next in a game that is not won. It does not depend on whether the game can be won. */
-export function hintOf({ steps }: Walk, { moves, starts, hasOtherStarts }: Turn, ending?: Ending): string {
+export function hintOf(walk: Walk, turn: Turn, ending?: Ending): string {
+  return `${turn.standstill} ${nextMoveOf(walk, turn, ending)}`.trim();
+}
+
+function nextMoveOf({ steps }: Walk, { moves, starts, hasOtherStarts }: Turn, ending?: Ending): string {
   if (typeof ending === "object" && "outside" in ending) return `The check ends here, at ${ending.outside}.`;
   if (moves.length === 0) {
     const advice = steps.length === 0 ? " Try another start." : " Try another start: press New game.";

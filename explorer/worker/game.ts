@@ -13,6 +13,7 @@ import { formatDatum, inLanguage } from "../../src/report/values.js";
 import type { SpecInput, Walk } from "../types.js";
 import { stepperOf } from "./compile.js";
 import { goalBrokenBy, isTerminated, stepsFrom } from "./game/goals.js";
+import { describeStandstill } from "./game/pass-time.js";
 import { type Switched, switchesOf } from "./game/switches.js";
 
 /* What a player of the scene can do after a walk. */
@@ -55,6 +56,8 @@ export interface Turn {
   readonly hasAllStarts: boolean;
   /** True if no move is left, and a new game can have another start. */
   readonly hasOtherStarts: boolean;
+  /** Why no tick can pass. It is empty if one can, if no move is left, or if the spec has no time. */
+  readonly standstill: string;
 }
 
 interface GameRequest {
@@ -67,8 +70,10 @@ export async function turnAfter({ spec, walk }: GameRequest): Promise<Turn> {
   const initial = walk.steps.length === 0 ? stepper.initialStates(MAX_STARTS + 1) : [];
   return inLanguage(stepper.about.language, () => {
     const moves = listMoves(stepper, walk);
+    const isStill = moves.length > 0 && !moves.some(({ step }) => step.step.isTick);
     return {
       moves,
+      standstill: isStill ? describeStandstill(lastStateOf(walk), stepper) : "",
       starts: listStarts(stepper, walk.start, initial),
       hasAllStarts: initial.length <= MAX_STARTS,
       hasOtherStarts: moves.length === 0 && stepper.initialStates(2).length > 1,

@@ -72,6 +72,10 @@ export interface Engine<S> {
   withRealNow?(): Engine<S>;
   /** Defined with `withRealNow`. Like `values`, but each instant is a text: `now + 2`, `now - 7 or earlier`. */
   agesOf?(state: S): readonly Datum[];
+  /** Defined in a result of `withRealNow`. A tick raises it if it changes a comparison of `now` with an instant. */
+  phaseOf?(state: S): number;
+  /** Defined there too. Returns the processes and action instances whose deadlines keep time from passing. */
+  dueIn?(state: S): readonly Due[];
   /** Defined if the states of `system` are the representatives of this symmetry. */
   readonly reducedBy?: Symmetry<S> | undefined;
   readonly counters: Counters;
@@ -107,6 +111,10 @@ export interface Engine<S> {
   orderedSystem?(isUnmemoised: boolean): TransitionSystem<S>;
   /** Completes the result of a check with what only the language evaluates. */
   conclude?(result: CheckResult, search?: EndedSearch<S>, isSymmetryBroken?: boolean): CheckResult;
+}
+
+export interface Due extends Pick<TraceStep, "name" | "arguments"> {
+  readonly bound: "within" | "delay";
 }
 
 export interface EndedSearch<S> {

@@ -1,4 +1,5 @@
 import type { StepperStep } from "everystep";
+import { hasTime } from "../../../src/report/steps/ticks.js";
 import type { Session, Shown } from "../session/session.js";
 
 interface PassTimeProps {
@@ -8,10 +9,11 @@ interface PassTimeProps {
   readonly take: (ticks: readonly StepperStep[]) => void;
 }
 
-/** A button for all ticks until something changes. There is none if no tick can pass. */
+/** A button for all ticks until something changes. It keeps its place if no tick can pass. */
 export function PassTime({ session, shown, take, ...rest }: PassTimeProps) {
   const { spec, walk, position, view } = shown;
-  if (!view.steps.some(({ step }) => step.isTick)) return null;
+  if (!hasTime(view)) return null;
+  const canPass = view.steps.some(({ step }) => step.isTick);
   const pass = async (): Promise<void> => {
     const state = walk.steps[position - 1]?.state ?? walk.start;
     const ticks = await session.workers.stepper.call("passTime", { spec, state });
@@ -22,8 +24,9 @@ export function PassTime({ session, shown, take, ...rest }: PassTimeProps) {
     <button
       type="button"
       {...rest}
-      onClick={() => pass().catch(session.reportError)}
-      title="Let ticks pass until a step or a claim changes"
+      aria-disabled={!canPass}
+      onClick={() => canPass && pass().catch(session.reportError)}
+      title={canPass ? "Let ticks pass until a step or a comparison changes" : "No tick can pass here"}
     >
       Let time pass
     </button>

@@ -7,7 +7,9 @@ import { stepperOf } from "../../worker/compile.js";
 import { passTime } from "../../worker/game/pass-time.js";
 import { standingOf } from "../../worker/game/standing.js";
 import { turnAfter } from "../../worker/game.js";
+import { sceneOfWalk } from "../../worker/scene.js";
 import { replayLink, replayTrace } from "../../worker/walks.js";
+import { specIn } from "./game-specs.js";
 
 const text = `spec Timer
 var next: time = now + 5
@@ -16,16 +18,21 @@ channel bell of bool, delay 2
 action Ring within 3 { when now >= next  next := now + 5  send true to bell }
 action Hear { receive _ from bell }
 property Rung: eventually rung`;
-const spec: SpecInput = { file: "timer.steps", text, model: undefined, constants: {} };
+const specOf = (text: string): SpecInput => ({ file: "timer.steps", text, model: undefined, constants: {} });
+const spec = specOf(text);
+const play = (...moves: readonly string[]) => playIn(spec, ...moves);
 
-/** `wait` lets time pass. */
-async function play(...moves: readonly string[]): Promise<Walk> {
+/** `wait` lets time pass. Of the steps of an actor, the last is taken. */
+async function playIn(spec: SpecInput, ...moves: readonly string[]): Promise<Walk> {
   const stepper = await stepperOf(spec);
   const start = present(stepper.initialStates()[0]);
   const steps: Walk["steps"][number][] = [];
   for (const move of moves) {
     const state = steps.at(-1)?.state ?? start;
-    const named = stepper.steps(state).filter(({ actor }) => actor === move);
+    const named = stepper
+      .steps(state)
+      .filter(({ actor }) => actor === move)
+      .slice(-1);
     steps.push(...(move === "wait" ? await passTime({ spec, state }) : named));
   }
   return { start, steps };
@@ -38,6 +45,43 @@ it("one click lets time pass until a step is enabled, or no tick can pass", asyn
     "Ring",
     "1 tick passes",
   ]);
+});
+
+it("time stops at the only moment that wins the lease", async () => {
+  const lease = specIn("specs/time/lease.steps", "faulty");
+  const moves = ["C(1)", "Serve", "C(1)", "wait", "wait", "C(2)", "Serve", "C(2)"];
+  const walk = await playIn(lease, ...moves);
+  expect(walk.steps.at(-1)?.state?.values[0]).toBe(10);
+  expect((await standingOf({ spec: lease, walk })).text).toContain("You broke OneLeader");
+});
+
+it.each([
+  ["now >= since + 4", [4]],
+  ["now > since + 4", [5]],
+  ["now - since == 4", [4, 5]],
+  ["now - since >= 3 and since + 7 > now", [3, 7]],
+])("time stops where `%s` changes, in a step that is not enabled and in a claim", async (condition, stops) => {
+  for (const use of [`action Use { when on and ${condition} }`, `invariant I: on => ${condition}`]) {
+    const own = specOf(`spec S  var since: time = now  var on: bool = false  action On { on := true }\n${use}`);
+    const walks = await Promise.all(stops.map((_, at) => playIn(own, ...Array(at + 1).fill("wait"))));
+    expect(walks.map(({ steps }) => steps.length)).toEqual(stops);
+  }
+});
+
+it.each([
+  ["", ""],
+  ["wait wait", "Time cannot pass: a step of Ring is due."],
+  ["wait Ring wait", "Time cannot pass: a message for Hear is due."],
+])("after `%s`, the game says why no tick can pass", async (moves, reason) => {
+  const walk = await play(...moves.split(" "));
+  expect((await turnAfter({ spec, walk })).standstill).toBe(reason);
+});
+
+it("a scene compares with the state before all the ticks of its caption", async () => {
+  const lease = specIn("specs/time/lease.steps", "faulty");
+  const walk = await playIn(lease, "C(1)", "Serve", "C(1)", "wait");
+  const scene = await sceneOfWalk({ spec: lease, walk, order: undefined });
+  expect(scene?.frames.at(-1)).toMatchObject({ caption: "5 ticks pass: now = 5", previous: 3, state: 8 });
 });
 
 it("a loop wins, although `now` rises", async () => {

@@ -45,6 +45,9 @@ describe.skipIf(chromium === undefined)("a timed spec in the explorer", () => {
     // Ringer is due after three more ticks.
     await pass.click();
     await expectScene().toMatch(/^State 1–8: 8 ticks pass/);
-    await pass.waitFor({ state: "detached" });
+    await expectText(page, ".game-bar > p").toContain("Time cannot pass: a step of Ringer is due.");
+    expect(await pass.getAttribute("aria-disabled")).toBe("true");
+    await button("Take back").click();
+    await expectScene().toMatch(/^State 1–5: 5 ticks pass/);
   });
 });

@@ -1,4 +1,10 @@
 import type { StepperState, StepperStep } from "everystep";
+import { abridgeList } from "../../../src/engine/remarks/phrases.js";
+import { resultOrFault } from "../../../src/engine/transition-system.js";
+import { engineOf } from "../../../src/explore/engine-of.js";
+import type { Stepper } from "../../../src/explore/stepper.js";
+import { formatProcess } from "../../../src/report/algorithm-state.js";
+import { joinWords } from "../../../src/report/phrases.js";
 import { formatStep } from "../../../src/report/step.js";
 import type { SpecInput } from "../../types.js";
 import { stepperOf } from "../compile.js";
@@ -11,14 +17,16 @@ export async function passTime(request: {
   readonly state: StepperState;
 }): Promise<readonly StepperStep[]> {
   const stepper = await stepperOf(request.spec);
+  const engine = engineOf(stepper.model);
   // Each tick changes the values that a step stores, and a `show` of an age. Neither counts.
   const outlookOf = (state: StepperState, steps: readonly StepperStep[]): string =>
     JSON.stringify([
       steps.map(({ step, breaks, fault }) =>
         step.isTick ? [] : [formatStep(step), writesOf(step), step.messages.length, breaks, fault?.span],
       ),
-      stepper.claims(state).map(({ value }) => value),
-      state.shows.filter(({ value }) => typeof value === "boolean"),
+      engine.phaseOf?.(engine.stateOf(state.values)),
+      stepper.claims(state).map(({ value, why }) => [value, why?.parts.filter(isTest)]),
+      state.shows.filter(isTest),
     ]);
   const ticks: StepperStep[] = [];
   let steps = stepper.steps(request.state);
@@ -31,6 +39,23 @@ export async function passTime(request: {
     if (tick.breaks.length > 0 || outlookOf(tick.state, steps) !== first) break;
   }
   return ticks;
+}
+
+/** Says why no tick can pass in a state of a timed spec that has other steps. */
+export function describeStandstill(state: StepperState, { model }: Stepper): string {
+  const engine = engineOf(model);
+  const due = resultOrFault(() => engine.dueIn?.(engine.stateOf(state.values)));
+  if (!Array.isArray(due)) return "";
+  if (due.length === 0) return "More time would change nothing.";
+  const clauses = Object.entries({ within: "a step of", delay: "a message for" }).flatMap(([bound, words]) => {
+    const names = due.flatMap((each) => (each.bound === bound ? formatProcess(each) : []));
+    return names.length === 0 ? [] : `${words} ${joinWords(abridgeList(names, 2, 3))} is due`;
+  });
+  return `Time cannot pass: ${clauses.join(", and ")}.`;
+}
+
+function isTest({ value }: { readonly value?: unknown }): boolean {
+  return typeof value === "boolean";
 }
 
 function writesOf({ accesses = [] }: StepperStep["step"]): readonly string[] {

@@ -120,7 +120,10 @@ export class Arithmetic {
     if (!isExact(exact)) throw new Refusal("twoInstants", at);
     // `stored <= exact` is the same for all values up to `exact`. Other comparisons tell a tie from those below it.
     const ignoresTie = (stored === left ? ["<=", ">"] : [">=", "<"]).includes(operator) && !tieOf(at);
-    this.floors.keepAbove(exact.least - (ignoresTie ? 0 : 1), stored, at);
+    const turn = exact.least - (ignoresTie ? 0 : 1);
+    this.floors.keepAbove(turn, stored, at);
+    this.floors.addTurn(turn, stored);
+    if (at.kind !== "compare") this.floors.addTurn(exact.least, stored);
   }
 
   /** `min(one, other)`, or with the sign 1 `max(one, other)`. */

@@ -138,14 +138,14 @@ export class Counter {
     this.#t = t;
   }
 
-  /** True if some instance has waited as long as its bound allows. */
+  /** True if the running instance has waited as long as its bound allows. */
   isDue(): Expr {
     const { actor } = this;
     const t = this.#t;
     const cases = actor.steps.flatMap((step) =>
       step.within ? actor.at(step, t.atMost(ticksOf(step.within, t), this.#waited(actor.key()))) : [],
     );
-    return actor.some(t.join("or", ...cases));
+    return t.join("or", ...cases);
   }
 
   /** Returns the last instant at which an instance can take its step, or `none` if no bound applies to it now. */

@@ -1,3 +1,4 @@
+import { cached } from "../../base/cached.js";
 import type { Span } from "../../base/source.js";
 import { MAX_STORED_INT } from "../../typed/values/domain.js";
 import { Refusal } from "./errors.js";
@@ -13,6 +14,8 @@ interface Store {
 }
 
 export class Floors {
+  /** By place, the values of `t - now` at which a tick changes the result of a comparison. */
+  readonly turns = new Map<string, Set<number>>();
   readonly #floors = new Map<string, number>();
   readonly #stores: Store[] = [];
 
@@ -28,6 +31,11 @@ export class Floors {
       this.#floors.set(place, least - offset);
     }
     return lower.length > 0;
+  }
+
+  /** Notes that a comparison changes when the value falls to `least`. */
+  addTurn(least: number, { blurs }: Instant): void {
+    for (const [place, offset] of Object.entries(blurs)) cached(this.turns, place, () => new Set()).add(least - offset);
   }
 
   addStore(store: Store): void {

@@ -3,9 +3,14 @@ import { cached } from "../../base/cached.js";
 import { ORDERS } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import { type Datum, partsOf } from "../../engine/datum.js";
+import type { Due } from "../../engine/engine.js";
 import type { TraceVariable } from "../../engine/result.js";
-import { State } from "../../typed/interpreter/semantics/frame.js";
+import { forEachChoice } from "../../typed/interpreter/semantics/binders.js";
+import { holds } from "../../typed/interpreter/semantics/expressions.js";
+import { Frame, State } from "../../typed/interpreter/semantics/frame.js";
+import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { componentsOf, type Type } from "../../typed/ir/ir.js";
+import { namesOfBinders } from "../../typed/ir/visit.js";
 import { fromDatum } from "../../typed/values/datum.js";
 import { asProduct, asSequence, compare, entriesOf, keysOf, type Value } from "../../typed/values/value.js";
 import type { InterpretedEngine } from "../engine.js";
@@ -87,6 +92,8 @@ function shownEngine(real: InterpretedEngine, stored: InterpretedEngine): Interp
     ...real,
     variables: [...variables, ...(delayed.length > 0 ? [COUNTDOWNS] : [])],
     values,
+    phaseOf: (state) => countTurns(real.values(state), variables, model),
+    dueIn: (state) => listDue(state, model),
     stateOf(plain) {
       const paired = withCountdowns(plain, model);
       // Only the stored types can tell whether the values fit.
@@ -94,6 +101,34 @@ function shownEngine(real: InterpretedEngine, stored: InterpretedEngine): Interp
       return new State(model.variables.map(({ type }, slot) => fromDatum(paired[slot] ?? null, type)));
     },
   };
+}
+
+/** Counts the turns of comparisons that the instants of a state have passed. */
+function countTurns(values: readonly Datum[], variables: readonly TraceVariable[], { time }: Model): number {
+  let count = 0;
+  const visit = (part: Datum, type: Type): undefined => {
+    for (const turn of time?.turns.get(placeOf(type) ?? "") ?? [])
+      if (Number(part) - Number(values[NOW_SLOT]) <= turn) count += 1;
+  };
+  for (const [slot, { type }] of variables.entries()) if (type) mapParts(values[slot] ?? null, type, visit);
+  return count;
+}
+
+function listDue({ values }: State, model: Model): readonly Due[] {
+  const frame = new Frame(programOf(model), values);
+  const due: Due[] = [];
+  for (const { actor, bound, condition } of model.time?.holds ?? []) {
+    const { stepper, binders } = actor;
+    const { name } = present(
+      stepper.kind === "action" ? model.actions[stepper.action] : model.processes[stepper.process],
+    );
+    forEachChoice(binders, frame, () => {
+      const named = frame.describeNames(namesOfBinders(binders));
+      if (holds(condition, frame)) due.push({ name, arguments: named.map(({ value }) => value), bound });
+      return true;
+    });
+  }
+  return due;
 }
 
 /** Gives each delayed message its countdown, unless it has one. */

@@ -29,8 +29,16 @@ export interface Clock {
   readonly urgency?: Urgency | undefined;
 }
 
+/** An instance of the actor holds up time while the condition is true of it. */
+export interface Hold {
+  readonly actor: Actor;
+  readonly bound: "within" | "delay";
+  readonly condition: Expr;
+}
+
 interface Ticking {
   readonly model: Model;
+  readonly holds: readonly Hold[];
   /** The bounds of `within` and `delay`. */
   readonly deadlines: readonly Deadline[];
   /** The slots of the hidden bits that only a tick changes. */
@@ -45,10 +53,14 @@ export function withTick(model: Model, clock: Clock): Ticking {
   const counters = actors.flatMap((actor) =>
     actor.steps.some(({ within }) => within) ? new Counter(actor, guards, clock.urgency) : [],
   );
-  const overdue = actors
-    .map((actor) => actor.some(guards.any(actor.steps.map((step) => actor.at(step, guards.of(step.body, "overdue"))))))
-    .map((guard) => clock.urgency?.atTick(guard, t) ?? guard);
-  const due = guards.any([...counters.map((counter) => counter.isDue()), ...overdue]);
+  const receivers = actors.map((actor): Hold => {
+    const cases = actor.steps.map((step) => actor.at(step, guards.of(step.body, "overdue")));
+    return { actor, bound: "delay", condition: guards.any(cases) };
+  });
+  const waiters = counters.map((each): Hold => ({ actor: each.actor, bound: "within", condition: each.isDue() }));
+  const ofSome = ({ actor, condition }: Hold): Expr => actor.some(condition);
+  const overdue = receivers.map(ofSome).map((guard) => clock.urgency?.atTick(guard, t) ?? guard);
+  const due = guards.any([...waiters.map(ofSome), ...overdue]);
   const isDue = isFalse(due) ? undefined : t.define([], () => due);
   const body = [
     ...(isDue ? [t.statement("when", { condition: t.not(isDue()), isSilent: true })] : []),
@@ -85,7 +97,7 @@ export function withTick(model: Model, clock: Clock): Ticking {
     counters,
     isAboutSteps("property", model),
   );
-  return { model: hidden, deadlines, flags };
+  return { model: hidden, holds: [...waiters, ...receivers], deadlines, flags };
 }
 
 function deadlineOf({ step, type, span }: ExprNode<"enabled">, counters: readonly Counter[], t: Builder): Expr {

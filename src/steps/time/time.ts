@@ -73,8 +73,8 @@ export function withFinerTicks(original: Model, parts: number): Model | undefine
 export function withRealNow(stored: Model, mayIdle = false): Model {
   const time = present(stored.time);
   const clock = { spans: time.spans, isReal: true, mayIdle };
-  const { model } = withTick(withStores(time.original, clock), clock);
-  return { ...withCopiesMarked(model, time.copies), time: { ...time, isReal: true } };
+  const { model, holds } = withTick(withStores(time.original, clock), clock);
+  return { ...withCopiesMarked(model, time.copies), time: { ...time, isReal: true, holds } };
 }
 
 /** Returns what a check or a proof of these claims assumes about time. */
@@ -128,7 +128,7 @@ function rewrite(original: Model, queries?: Queries, urgency?: Urgency): Model {
   if (unfair) throw new Refusal("abstractFairness", unfair);
   const { countsTicks } = inference.arithmetic;
   const copies = findFairCopies(original, inference.copies);
-  const time = { original, deadlines, flags, countsTicks, spans, copies };
+  const time = { original, deadlines, flags, countsTicks, spans, turns: inference.floors.turns, copies };
   const stored = { ...withRanges(withCopiesMarked(model, copies), spans), time };
   return queries?.searched.time?.isReal ? withRealNow(stored) : stored;
 }
