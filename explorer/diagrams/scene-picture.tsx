@@ -42,7 +42,7 @@ export function ScenePicture({ scene, index, overlay }: PictureProps) {
     }
   }, [drawn, index]);
   return (
-    <div class="picture" ref={frame}>
+    <div class="picture" ref={frame} tabindex={-1}>
       {stage && drawn && (
         <svg viewBox={`0 0 ${stage.width} ${stage.height}`} role="img" aria-label={describe(scene, index)}>
           {drawn.shapes.map(render)}

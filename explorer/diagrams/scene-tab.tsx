@@ -3,10 +3,10 @@ import { useEffect, useMemo, useRef } from "preact/hooks";
 import type { Scene } from "../../src/pictures/scene/scene.js";
 import { play } from "../game/game.js";
 import "../game/game.css";
+import { useKeptFocus } from "../game/focus.js";
 import { GameBar } from "../game/game-bar.jsx";
 import { GameExports } from "../game/game-exports.jsx";
 import { TargetsWithRoads } from "../game/road-targets.jsx";
-import { useKeptFocus } from "../game/targets.jsx";
 import { downloadFile, stemOf } from "../page/files/local-files.js";
 import { isSceneTable } from "../page/layout.js";
 import type { Session, Shown } from "../page/session/session.js";
@@ -15,6 +15,7 @@ import { useReply } from "../page/widgets/use-reply.js";
 import "./diagram.css";
 import { describeExample, useExample } from "./example-run.jsx";
 import "./scene.css";
+import { useBeforeFailure } from "./failing-step.js";
 import { subjectOf } from "./frame-table.js";
 import { inPage } from "./scene-in-page.js";
 import { ScenePicture } from "./scene-picture.jsx";
@@ -52,10 +53,16 @@ function ScenePanel({ session, shown }: { readonly session: Session; readonly sh
   }, [session, part, reply]);
   // Until the worker answers, the picture stays as it is.
   const drawn = useRef({ scene: reply.value?.scene, index: 0 });
-  if (reply.value?.part === part) drawn.current = { scene: reply.value.scene, index: position - (part.first ?? 0) };
+  const [isBefore, toggleBefore] = useBeforeFailure(walk, position);
+  const hasFailed =
+    position === walk.steps.length && (part.failure?.failing ?? (isPlaying && typeof walk.end === "object"));
+  if (reply.value?.part === part) {
+    const frame = position - (part.first ?? 0) + (hasFailed && !isBefore ? 1 : 0);
+    drawn.current = { scene: reply.value.scene, index: Math.min(frame, (reply.value.scene?.frames.length ?? 0) - 1) };
+  }
   const { scene, index } = drawn.current;
   const moves = reply.value?.part === part ? turn?.moves : undefined;
-  const panel = useKeptFocus(moves !== undefined);
+  const panel = useKeptFocus();
   if (reply.value === undefined) return <Loading />;
   const bar = isPlaying && <GameBar session={session} shown={shown} walk={played} turn={turn} />;
   if (scene === undefined)
@@ -107,6 +114,11 @@ function ScenePanel({ session, shown }: { readonly session: Session; readonly sh
             The next step {walk.back.rising ? "leads to a state like" : "returns to"} state {walk.back.to}, and so on
             for ever.
           </p>
+        )}
+        {hasFailed && (
+          <button type="button" onClick={toggleBefore}>
+            {isBefore ? "The failing step" : "The step before"}
+          </button>
         )}
         {hasTable && (
           <button type="button" class={isTable ? "" : "as-table"} onClick={() => (isSceneTable.value = !isTable)}>

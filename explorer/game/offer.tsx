@@ -86,6 +86,7 @@ export function Offer({ name, choices, isDirect = true, note, badge, ...look }: 
         type="button"
         {...look}
         ref={button}
+        data-name={name}
         aria-label={badge ? `${name}, ${direct?.text ?? badge}` : name}
         title={direct?.text}
         aria-expanded={direct ? undefined : isOpen.value}

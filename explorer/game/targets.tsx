@@ -1,4 +1,3 @@
-import { useEffect, useRef } from "preact/hooks";
 import { isOfMemory } from "../../src/engine/memory/buffers.js";
 import type { Box } from "../../src/pictures/geometry.js";
 import type { DrawnScene, Stage } from "../../src/pictures/scene/scene.js";
@@ -126,18 +125,4 @@ export function Targets({ stage, drawn, moves, take }: TargetsProps) {
 /** The moves of one panel of switches count as one. */
 function countOf(moves: readonly Move[]): number {
   return new Set(moves.map((move) => move.switched?.panel ?? move)).size;
-}
-
-/** A move removes its button. If that had the focus, the first button of the next turn gets it. */
-export function useKeptFocus(isReady: boolean) {
-  const panel = useRef<HTMLDivElement>(null);
-  const hadFocus = useRef(false);
-  if (document.activeElement !== document.body)
-    hadFocus.current = panel.current?.contains(document.activeElement) ?? false;
-  useEffect(() => {
-    if (!isReady || !hadFocus.current || document.activeElement !== document.body) return;
-    const first = (selector: string) => panel.current?.querySelector<HTMLElement>(selector);
-    (first(".target") ?? first("button"))?.focus({ preventScroll: true });
-  }, [isReady]);
-  return panel;
 }

@@ -98,7 +98,7 @@ const releases = [
 
 /** Today's words for the sentences that a link has stored. */
 const REWORDED: Readonly<Record<string, string>> = {
-  "6cf72bf3 refused.json is not enabled": "Win(1) waits: grants[1] is empty",
+  "6cf72bf3 refused.json is not enabled": "Win(1) waits because grants[1] is empty",
 };
 
 describe.skipIf(chromium === undefined).each(releases)("a link of %s", (release) => {

@@ -10,6 +10,8 @@ export interface Font {
   readonly size: number;
   readonly lineHeight: number;
   readonly isBold: boolean;
+  /** True if each word that is wider than its line is broken, because the box cannot grow. */
+  readonly isConfined?: boolean;
 }
 
 export interface Text {
@@ -133,7 +135,7 @@ export function abridge(text: string, font: Font, width: number): Text {
 
 function wrapParagraph(text: string, font: Font, width: number): readonly string[] {
   if (measure(text, font) <= width) return text.trim() === "" ? [] : [text.trim().replace(/ +/g, " ")];
-  return fill(wordsOf(text, font, width), " ", font, width);
+  return fill(wordsOf(text, font, width, font.isConfined ? width : undefined), " ", font, width);
 }
 
 /** Joins as many parts in each line as fit. */

@@ -61,7 +61,7 @@ export function listRows({ trace, failing }: Figure): Row[] {
     rows.push({ ...end, kind: "failing", state: undefined, step: failing, note: "ends in an error" });
   else if (loop?.back !== undefined) {
     const state = loop.rising ? states.length : loop.start;
-    rows.push({ ...end, kind: "loop", state, step: loop.back, note: formatLoopNote(loop) });
+    rows.push({ ...end, kind: "loop", state, step: loop.back, note: formatLoopNote(trace) });
   } else if (loop !== undefined) rows.push({ ...end, kind: "stuttering", state: last, text: "stays here for ever" });
   return rows;
 }

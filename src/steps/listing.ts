@@ -39,7 +39,10 @@ export function listingAt(label: Span, model: Model): Listing | undefined {
     /^[ \t]+[^\s};/]/.test(model.source.slice({ ...routine.span, start: span.end })),
   );
   const rewordings = [
-    ...labels.flatMap(({ name, span, says }) => (says ? { ...span, text: `${name.text}:`, settings: [] } : [])),
+    ...labels.flatMap(({ name, span, says, within }) => {
+      const deadline = within ? ` within ${model.source.slice(within.span)}` : "";
+      return says ? { ...span, text: `${name.text}${deadline}:`, settings: [] } : [];
+    }),
     ...code.flatMap(visit.statementExpressions).flatMap((expr) => reword(expr, model)),
     ...joined.map(({ span: { end } }) => ({ start: end, end, text: ";", settings: [] })),
   ];

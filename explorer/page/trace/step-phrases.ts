@@ -45,7 +45,7 @@ function accountAfter(shown: Shown, position: number, earlier: number, next: Mov
   return lazyAccountsOf(trace, diagram)(position - start + 1);
 }
 
-function traceFrom({ walk, view }: Shown, start: number, steps: readonly Move[]): Trace {
+export function traceFrom({ walk, view }: Shown, start: number, steps: readonly Move[]): Trace {
   const first = { ...(walk.steps[start - 1]?.state ?? walk.start), step: undefined };
   const later = steps.flatMap(({ step, state }) => (state === undefined ? [] : [{ ...state, step }]));
   return { variables: view.variables, states: [first, ...later], omitted: start };

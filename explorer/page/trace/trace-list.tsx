@@ -11,7 +11,7 @@ import { moveFocus, rovingItem } from "../widgets/roving-focus.js";
 import { colourByParticipant } from "./actors.js";
 import { selectedStepsOf } from "./selected-call.js";
 import { StepName } from "./step-name.jsx";
-import { describeLast, describeTaken, NEARBY_STEPS } from "./step-phrases.js";
+import { describeLast, describeTaken, NEARBY_STEPS, traceFrom } from "./step-phrases.js";
 import { endOf } from "./trace-end.js";
 import "./trace-list.css";
 
@@ -95,7 +95,7 @@ export function TraceList({ session }: { readonly session: Session }) {
                     <StepName step={withoutTags(loop.back)} hasChoices={false} />
                     <Mark step={loop.back} />
                     <Phrases account={describeLast(shown, loop.back, loop.start)} />
-                    <span class="loop"> {formatLoopNote(loop)}</span>
+                    <span class="loop"> {formatLoopNote({ ...traceFrom(shown, 0, walk.steps), loop })}</span>
                   </>
                 ) : (
                   <span class="loop">stays here for ever</span>

@@ -374,11 +374,13 @@ describe("a loop whose tickets grow", () => {
     const first = ["P(1): draw", ...round];
     expect(await barAfter(bakery, ...first)).toMatch(/^plain: Served is undecided/);
     expect(await barAfter(bakery, ...first, ...round)).toBe(
-      "plain: You win if moves 8 to 13 repeat for ever, but the numbers are still too close. Play another round.",
+      "plain: You win if moves 8 to 13 repeat for ever. But their numbers (number[2]: 2 → 4, number[3]: 3 → 5) " +
+        "are still close to others, so the next round may differ. Play it to find out.",
     );
     const game = await play(bakery, [...first, ...round, ...round]);
     expect((await standingOf(game)).text).toBe(
-      "✗ You broke Served for P(1): moves 14 to 19 repeat for ever, each round raises number by 2, and that is fair.",
+      "✗ You broke Served for P(1): moves 14 to 19 repeat for ever, each round raises number[2] and number[3] by 2, " +
+        "and that is fair.",
     );
     const text = `${bakery.text}\n${await runOfGame(game)}`;
     const stepper = await stepperOf(specOf(text));

@@ -67,7 +67,7 @@ describe.skipIf(chromium === undefined)("a game in the scene", () => {
     await button(page, "Steps of 1, <b id=mine>1 calls</b>").press("Enter");
     await expectWords(page).toMatch(/^State 1: <b id=mine>1 calls<\/b>/);
     expect(await page.locator("#mine").count()).toBe(0);
-    await expectFocus(page).toMatch(/^Steps of/);
+    await poll(() => page.locator(".picture:focus").count()).toBe(1);
     await button(page, /^Lose/).press("Enter");
     await expectWords(page).toMatch(/^State 2.*lost/);
     await button(page, "Other steps").click();

@@ -39,7 +39,7 @@ describe.skipIf(chromium === undefined)("a game with shared memory", () => {
   it("says why a process of the right bakery waits, and offers it no step", async () => {
     const page = await start("#examples/bakery.steps");
     await schedule(page, "112222");
-    await expectText(page, ".scene .wait").toBe("waits: choosing[1] is true");
+    await expectText(page, ".scene .wait").toBe("waits because choosing[1] is true");
     await card(page, "1").waitFor();
     expect(await card(page, "2").count()).toBe(0);
   });

@@ -4,6 +4,7 @@ import { tableOf } from "../../diagrams/frame-table.js";
 import { parsePath } from "../../page/session/link.js";
 import type { SpecInput, Walk } from "../../types.js";
 import { stepperOf } from "../../worker/compile.js";
+import { standingOf } from "../../worker/game/standing.js";
 import { followRun } from "../../worker/named-run.js";
 import { sceneOfWalk } from "../../worker/scene.js";
 import { specIn } from "./game-specs.js";
@@ -19,7 +20,8 @@ async function sceneOfGame(text: string, moves: string) {
     game = step === "stop" || !step.state ? { ...game, end: step } : { ...game, steps: [...game.steps, step] };
   }
   const walk = { start: game.start, steps: game.steps };
-  return { walk, ...present(await sceneOfWalk({ spec, walk, order: undefined, isPlaying: true, game })) };
+  const standing = await standingOf({ spec, walk: game });
+  return { walk, standing, ...present(await sceneOfWalk({ spec, walk, order: undefined, isPlaying: true, game })) };
 }
 
 const flag = (look: string) => `var flag: bool = false
@@ -39,7 +41,15 @@ it.each([
 ])("a game that is won by %s ends with a red card", async (_, text, moves, red, verdict) => {
   const { cards, ending, endsAt, walk } = await sceneOfGame(text, moves);
   expect(cards.filter(({ isFault }) => isFault).map(({ name }) => name)).toEqual([red]);
-  expect([ending.verdict, endsAt]).toEqual([verdict, walk.steps.length]);
+  expect([ending.verdict, endsAt]).toEqual([verdict, walk.steps.length + Number(verdict.includes("assertion"))]);
+});
+
+it("a rising loop names only the entries that rise", async () => {
+  const text = `var promised: 1..3 -> int = [_: 0]
+    fair process P(p in 1..2) { bid: promised[p] := max(range(promised)) + 1  goto bid }
+    property Ends: eventually promised[3] > promised[1]`;
+  const { standing } = await sceneOfGame(text, Array(4).fill("P(1) P(2)").join(" "));
+  expect(standing.text).toContain("each round raises promised[1] and promised[2] by 2");
 });
 
 it("the table of the generals has the reports behind each order, and marks the lies", async () => {

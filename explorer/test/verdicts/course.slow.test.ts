@@ -14,11 +14,17 @@ const STORIES: Record<string, readonly [caption: string, last: string]> = {
   "examples/cap.steps": ["The road is open", "returns the new value"],
   "examples/partial_cut.steps": ["East never stands", "East hears of West’s election"],
   "examples/dijkstra.steps?run=one_turns_back&state=12": ["only P(2) enters", "P(1) sees a flag, and turns back"],
-  "examples/bakery.steps?run=tie&state=6": ["P(1) wins the tie", "P(2) waits: choosing[1] is true"],
+  "examples/bakery.steps?run=tie&state=6": ["P(1) wins the tie", "P(2) waits because choosing[1] is true"],
   "examples/clocks.steps?run=catching_up&diagram": ["P(2) is behind", "receives at time 11"],
   "examples/ties.steps": ["Their names decide", "By name, Anna is first"],
   "examples/announcements.steps?run=john_takes_over&scene": ["everybody keeps it", "Zoe hears that John is on duty"],
   "examples/rumour.steps?run=everybody_hears&scene": ["all five hear it", "Harald hears it for the first time"],
+};
+
+/** What the page has to show beside some failures. */
+const EXPLANATIONS: Record<string, RegExp> = {
+  "specs/rounds_as_told.steps?model=seven_false_commander&scene=table": /red: false.*a tie means retreat/,
+  "examples/partial_cut.steps?model=collisions&scene": /All three stand in the same term/,
 };
 
 const BAKERY_PROOF = "specs/proofs/bakery_invariant.steps?proof&every=N,MaxTicket";
@@ -34,7 +40,7 @@ describe.skipIf(chromium === undefined)("a link of the course", () => {
   const failures = new Map(rows.map((row) => row.split("\t")).map(([, , target, claim]) => [target, claim]));
 
   it("exists for each story", () => {
-    expect(Object.keys(STORIES).filter((target) => !targets.has(target))).toEqual([]);
+    expect(Object.keys({ ...STORIES, ...EXPLANATIONS }).filter((target) => !targets.has(target))).toEqual([]);
   });
 
   it.each([...targets])("shows its goal, proof, failure or story: %s", async (target) => {
@@ -44,6 +50,8 @@ describe.skipIf(chromium === undefined)("a link of the course", () => {
     if (proof !== undefined) return expectVerdict(page).toMatch(proof);
     const story = STORIES[target];
     await expectVerdict(page).toMatch(story ? /^Holds/ : new RegExp(`^Fails: ${failures.get(target)}`));
+    const explanation = EXPLANATIONS[target];
+    if (explanation !== undefined) await expectText(page, "main").toMatch(explanation);
     if (story === undefined) return;
     await expectText(page, ".run-caption .caption").toContain(story[0]);
     await expectText(page, ".tab-panel").toContain(story[1]);

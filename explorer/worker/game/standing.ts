@@ -4,6 +4,7 @@ import { present } from "../../../src/base/present.js";
 import { describeStart } from "../../../src/check/outcome/trace.js";
 import { asLabelStep } from "../../../src/engine/label-step.js";
 import type { Outline } from "../../../src/engine/outline.js";
+import { abridgeList } from "../../../src/engine/remarks/phrases.js";
 import type { Conjunct } from "../../../src/engine/temporal.js";
 import { type Fault, type Truth, visitBranches } from "../../../src/engine/transition-system.js";
 import { engineOf } from "../../../src/explore/engine-of.js";
@@ -14,8 +15,9 @@ import { formatOneLine } from "../../../src/report/explain-violation.js";
 import { joinWords, pluralize } from "../../../src/report/phrases.js";
 import { isSameDatum } from "../../../src/report/plain-data.js";
 import { sanitize } from "../../../src/report/printable-text.js";
-import { formatRises } from "../../../src/report/rising-loop.js";
+import { formatRises, risesBetween } from "../../../src/report/rising-loop.js";
 import { formatFaultTitle } from "../../../src/report/runtime-errors.js";
+import { describeChanges } from "../../../src/report/state-changes.js";
 import { formatStep } from "../../../src/report/step.js";
 import { formatArguments, formatBindings, inLanguage } from "../../../src/report/values.js";
 import type { SpecInput, Walk } from "../../types.js";
@@ -163,8 +165,16 @@ function judgeLoop(
   const moves = turns.length === 1 ? `move ${length} repeats` : `moves ${since + 1} to ${length} repeat`;
   const ends = { over: "nothing more can happen, so this state lasts for ever", stop: "you stop for ever" };
   const behaviour = end ? ends[end] : `${moves} for ever`;
-  if (found.kind === "narrow")
-    return { text: `You win if ${behaviour}, but the numbers are still too close. Play another round.`, tone: "" };
+  const [trace, first, last] = [stepper.trace(walk.start, []), present(states[since]), present(states.at(-1))];
+  if (found.kind === "narrow") {
+    const raised = abridgeList(
+      describeChanges(trace, first, { ...last, step: undefined }),
+      MAX_NAMED,
+      MAX_NAMED + 1,
+    ).join(", ");
+    const doubt = `But their numbers (${raised}) are still close to others, so the next round may differ.`;
+    return { text: `You win if ${behaviour}. ${doubt} Play it to find out.`, tone: "" };
+  }
   if (found.kind === "unfair") {
     const owed = [...new Set(found.owed.map((name) => describeOwed(formatOneLine(name), turns)))];
     const demand = sanitize(joinWords(owed.slice(0, MAX_NAMED)));
@@ -183,7 +193,8 @@ function judgeLoop(
   const win = { kind: end ? "stop" : "loop", claims, at: since } as const;
   const { rising } = found;
   const leaves = rising?.leaves ? ` Later rounds may leave ${sanitize(joinWords(rising.leaves))}.` : "";
-  const fair = `${rising ? `, ${formatRises(rising)}` : ""}, and that is fair`;
+  const rises = rising && risesBetween(trace, first.values, last.values, rising);
+  const fair = `${rises ? `, ${formatRises({ rises })}` : ""}, and that is fair`;
   return { text: `${news}: ${behaviour}${end ? "" : fair}.${twin}${leaves}`, tone: "bad", win, failure };
 }
 

@@ -191,7 +191,7 @@ class Report {
       const back =
         loop.back === undefined
           ? "stops here for ever"
-          : `${formatStep(asLabelStep(loop.back))}, ${loop.rising ? formatLoopNote(loop) : `back to ${loop.start}`}`;
+          : `${formatStep(asLabelStep(loop.back))}, ${loop.rising ? formatLoopNote(trace) : `back to ${loop.start}`}`;
       const last = loop.back ?? trace.states.at(-1)?.step;
       all.push(this.#related(this.#placeOf(last) ?? this.places.start, `↻  ${back}`));
     }

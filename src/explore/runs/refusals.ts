@@ -14,20 +14,20 @@ export type StepLine<S> = Extract<RunLine<S>, { readonly kind: "step" | "refused
 
 const [MAX_FACTS, MAX_VALUE] = [4, 40];
 
-/** Says why a state lacks the step of a `refused` line: `P(2) waits: turn is 1`. */
+/** Says why a state lacks the step of a `refused` line: `P(2) waits because turn is 1`. */
 export function describeRefusal<S>(line: StepLine<S>, state: S, engine: Engine<S>): string {
   const written = formatOneLine(line.text.replace(/^refused\s+/, ""));
   const wanted = line.stepIn(state);
   const waits = "message" in wanted ? [] : findWaits(wanted, state, engine);
   if (waits.length === 0) return `${written} cannot be taken here`;
-  const reason = describeObstacles(waits, engine.model);
-  return `${written} waits${reason && `: ${reason}`}`;
+  return `${written} ${describeWaiting(waits, engine.model)}`;
 }
 
-/** Lists the values that block the branches of a step, without their conditions: `turn is 1, inbox[2] is empty`. */
-export function describeObstacles(waits: readonly Wait[], model: Outline): string {
+/** Lists the values that block a step, without their conditions: `waits because turn is 1, inbox[2] is empty`. */
+export function describeWaiting(waits: readonly Wait[], model: Outline): string {
   const facts = [...new Set(waits.flatMap((wait) => listFacts(wait, model)))];
-  return (facts.length > MAX_FACTS ? [...facts.slice(0, MAX_FACTS), "and more"] : facts).join(", ");
+  const listed = facts.length > MAX_FACTS ? [...facts.slice(0, MAX_FACTS), "and more"] : facts;
+  return facts.length === 0 ? "waits" : `waits because ${listed.join(", ")}`;
 }
 
 /** Returns one wait for each condition. Those that only arguments make false come last. */

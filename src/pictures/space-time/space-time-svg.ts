@@ -12,6 +12,7 @@ import { drawSpaceTime } from "../../report/messages/space-time-diagram.js";
 import { findCrashes, tagsOf } from "../../report/messages/step-tags.js";
 import { findWitnesses } from "../../report/messages/witnesses.js";
 import { sanitize } from "../../report/printable-text.js";
+import { risesOf } from "../../report/rising-loop.js";
 import { isMerged } from "../../report/steps/ticks.js";
 import { inLanguage } from "../../report/values.js";
 import { formatStorySvg } from "../svg-file.js";
@@ -76,7 +77,7 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
     merged: trace.states.map((_, at) => isMerged(trace, at)),
     first,
     loop: loop?.back && first + loop.start,
-    rises: loop?.rising?.rises.map((rise) => ({ ...rise, variables: rise.variables.map(nameRising) })),
+    rises: risesOf(trace)?.map((rise) => ({ ...rise, variables: rise.variables.map(nameRising) })),
     stays: loop !== undefined && loop.back === undefined,
     failure: trace.arbitrary && options.violated ? `${options.violated} is not inductive` : formatFailure(options),
     reason: options.failing ? formatErrorReason(trace, model, options.failing) : why && formatReason(why, trace, model),

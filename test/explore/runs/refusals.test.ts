@@ -33,7 +33,7 @@ action Win(n in Node) { when got[n] > 50  got[n] := 0 }`;
 it("a refused line belongs to its state, with the values that block the step", async () => {
   const { trace, refused } = await follow(FLAGS, "P(1)\nP(2)\nrefused P(2)\nrefused P(1): down");
   expect(trace.states).toHaveLength(3);
-  expect(refused).toEqual(["2 P(2) waits: flag[1] is true", "2 P(1): down cannot be taken here"]);
+  expect(refused).toEqual(["2 P(2) waits because flag[1] is true", "2 P(1): down cannot be taken here"]);
 });
 
 const OBSTACLES = `const On = false
@@ -60,18 +60,18 @@ it.each([
   ["receive B from c[2]", "c[2] is empty"],
 ])("a refusal at `%s` has values, and no formula", async (body, values) => {
   const { refused } = await follow(`${OBSTACLES}\naction Go { ${body} }`, "Put\nrefused Go");
-  expect(refused).toEqual([`1 Go waits: ${values}`]);
+  expect(refused).toEqual([`1 Go waits because ${values}`]);
 });
 
 it("a run that fails later keeps its earlier refusals, and not the line that fails", async () => {
   const { kind, refused } = await follow(POST, "refused Win(1)\nSend(1)\nrefused Take(2)");
-  expect([kind, refused]).toEqual(["fails", ["0 Win(1) waits: got[1] is 0"]]);
+  expect([kind, refused]).toEqual(["fails", ["0 Win(1) waits because got[1] is 0"]]);
 });
 
 it("a refusal keeps its place if the report drops copies of messages", async () => {
   const takes = "Send(1)\nTake(2)\n".repeat(10);
   const { kind, refused } = await follow(POST, `${takes}refused Win(2)\n${takes}`);
-  expect([kind, refused]).toEqual(["fits", ["20 Win(2) waits: got[2] is 10"]]);
+  expect([kind, refused]).toEqual(["fits", ["20 Win(2) waits because got[2] is 10"]]);
 });
 
 it("the text, the diagrams and the scene show a refusal", async () => {

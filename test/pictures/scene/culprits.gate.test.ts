@@ -17,7 +17,7 @@ const markedOf = ({ memory }: Scene, card: number) =>
   });
 
 describe("a failed assertion", () => {
-  it("has a red card and a marked line, from the state before its step", async () => {
+  it("has a red card and a marked line, in the frame of its step", async () => {
     const scene = await sceneOfSteps(`
       var x: 0..2 = 0
       process Writer { put: x := 1 }
@@ -26,8 +26,8 @@ describe("a failed assertion", () => {
              assert x == 1
       }`);
     expect(redOf(scene)).toEqual(["Reader"]);
-    expect(markedOf(scene, 1)).toEqual(["x += 1", "assert x == 1", "assert x == 1"]);
-    expect([0, 1].map((frame) => formatSceneSvg(scene, frame).includes("✗ Reader"))).toEqual([false, true]);
+    expect(markedOf(scene, 1)).toEqual(["x += 1", "x += 1", "assert x == 1"]);
+    expect([1, 2].map((frame) => formatSceneSvg(scene, frame).includes("✗ Reader"))).toEqual([false, true]);
   });
 
   it("has a red card among messages", async () => {

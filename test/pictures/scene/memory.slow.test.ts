@@ -36,7 +36,7 @@ describe("a card", () => {
     const scene = sceneAfter(example("bakery"), "paper", "112222");
     expect(lastOf(scene).processes).toMatchObject([
       { words: "choosing", reads: "has read: number[2] = 0", locals: "", wait: "", buffer: "" },
-      { words: "number 1", reads: "", locals: "j = 1", wait: "waits: choosing[1] is true" },
+      { words: "number 1", reads: "", locals: "j = 1", wait: "waits because choosing[1] is true" },
     ]);
     expect(nextOf(scene, 1)).toEqual(["L1", "L1", "L1", "draw", "draw", "drawn", "L2"]);
     expect(scene.memory?.cells).toEqual(["choosing[1]", "choosing[2]", "number[1]", "number[2]"]);
@@ -243,7 +243,7 @@ end algorithm; *)
 ====
 `;
     const scene = present(await tla(text, ""));
-    for (const { wait } of lastOf(scene).processes) expect(wait).toMatch(/^waits: fork\[.*\] is "taken"/);
+    for (const { wait } of lastOf(scene).processes) expect(wait).toMatch(/^waits because fork\[.*\] is "taken"/);
     expect(linesOf(scene).map(({ depth }) => depth)).toEqual([0, 1, 1, 1, 1, 1, 2, 1, 1, 0]);
   });
 });

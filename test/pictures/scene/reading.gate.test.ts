@@ -58,6 +58,12 @@ it("keeps the rows of four generals on a phone, and their messages apart", async
   }
 });
 
+it("names the strips of seven generals, also where they have only initials", async () => {
+  const claim = "invariant Early: heard[2][M][1] == none\nmodel early with M = 1, T = 0 { fails Early }";
+  const svg = formatSceneSvg(await sceneOfExample("seven_generals", "early", claim));
+  expect(svg).toMatch(/>(cells: )?orders[,<]/);
+});
+
 it("shows the reports of which the generals take the majority", async () => {
   const claim = "invariant Early: heard[2][M][1] == none\nmodel early with T = 0 { fails Early }";
   const scene = await sceneOfExample("seven_generals", "early", claim);

@@ -8,7 +8,7 @@ import { isInScope, shownName } from "../../../engine/scopes.js";
 import type { ProcessPosition } from "../../../engine/step-code.js";
 import { faultOfStep } from "../../../explore/causality/claim-reason.js";
 import { engineOf } from "../../../explore/engine-of.js";
-import { describeObstacles } from "../../../explore/runs/refusals.js";
+import { describeWaiting } from "../../../explore/runs/refusals.js";
 import { createStepper } from "../../../explore/stepper.js";
 import { isSmall } from "../../../explore/survey.js";
 import { formatProcess } from "../../../report/algorithm-state.js";
@@ -32,6 +32,8 @@ import { type Code, codeOf } from "./code.js";
 /* What a scene shows of processes that share memory. Nothing here knows a size or a colour. */
 
 export interface Memory {
+  /** The names of the processes. */
+  readonly titles: readonly string[];
   readonly codes: readonly Code[];
   /** The shared variables. A table has a cell for each key. */
   readonly cells: readonly string[];
@@ -169,10 +171,14 @@ export function memoryOf(scene: Scene, trace: Trace, model: Outline, back?: Trac
     frames.push({ processes, values, read, write: written.length > 0 ? { frame, cells: written } : before?.write });
   }
   const declared = new Map([...model.source.text.matchAll(COMMENTED)].map(([, name, text = ""]) => [name, text]));
-  const comments = cells.map(({ slot }, at) =>
-    cells[at + 1]?.slot === slot ? "" : sanitize(declared.get(trace.variables[slot]?.name) ?? ""),
-  );
-  return { codes: listed.map(([, code]) => code), cells: cells.map(({ name }) => name), comments, frames };
+  const comments = cells.map(({ slot, keys }, at) => {
+    const { name } = present(trace.variables[slot]);
+    const text = cells[at + 1]?.slot === slot ? undefined : declared.get(name);
+    // Without the name, it would seem to be about the value of the last cell.
+    return sanitize(text && keys.length > 0 ? `${name}: ${text}` : (text ?? ""));
+  });
+  const titles = scene.cards.map(({ name }) => name);
+  return { titles, codes: listed.map(([, code]) => code), cells: cells.map(({ name }) => name), comments, frames };
 }
 
 /** Splits a variable into cells if it has the same few keys in all states. In TLA+, such a table can be a sequence. */
@@ -194,9 +200,7 @@ function waitsIn(state: TraceState, model: Outline): ReadonlyMap<string, string>
   const byProcess = groupBy(blocked, ({ process, name, ways }) =>
     formatProcess(process ?? { name, arguments: ways[0]?.arguments ?? [] }),
   );
-  return new Map(
-    [...byProcess].map(([name, own]) => [name, ["waits", describeObstacles(own, model)].filter(Boolean).join(": ")]),
-  );
+  return new Map([...byProcess].map(([name, own]) => [name, describeWaiting(own, model)]));
 }
 
 function bufferOf(name: string, trace: Trace, values: readonly Datum[]): string {

@@ -1,5 +1,4 @@
 import { present } from "../../../base/present.js";
-import { sum } from "../../../report/state-tables/blocks.js";
 import type { Box } from "../../geometry.js";
 import { colourOf, drawText, group, type Palette, type Shape } from "../../space-time/shapes.js";
 import { abridge, wrap } from "../../text.js";
@@ -7,7 +6,7 @@ import type { Scene } from "../frames.js";
 import { headOf, path, rect } from "../shapes.js";
 import { PAD, titleOf } from "../stage.js";
 import type { Access, Memory } from "./content.js";
-import { heightOf, type MemoryLayout, placeValue } from "./layout.js";
+import { BADGE, hasAllCells, heightOf, heightOfRows, type MemoryLayout, placeValue } from "./layout.js";
 
 /* Draws processes and their memory. Yellow is a write, pale if it is old, and orange a line that the model changes. */
 
@@ -34,27 +33,32 @@ function bandOf({ x, width }: Box, top: number, height: number, inset = 0): Box 
 function drawProcess(index: number, pen: Pen): { readonly shape: Shape; readonly buffer: Box | undefined } {
   const { scene, memory, layout, palette, at } = pen;
   const [card, box, frame] = [present(scene.cards[index]), present(layout.cards[index]), present(scene.frames[at])];
-  const { words, wait } = present(memory.frames[at]?.processes[index]);
+  const { wait } = present(memory.frames[at]?.processes[index]);
+  const { words, notes } = present(layout.views[at]?.[index]);
   const isFault = card.isFault && at >= scene.endsAt;
   const isActive = isFault || card.name === frame.actor;
   const colour = isFault ? palette.bad : colourOf(card.colour, palette);
   const [left, top, ink] = [box.x - box.width / 2 + PAD, box.y - box.height / 2, isActive ? palette.panel : colour];
-  // The right end of the title is left free for a badge.
-  const room = box.width - 2 * PAD - 80;
+  const room = box.width - 2 * PAD - BADGE;
   const name = abridge(
     titleOf(card.title, isFault, frame.down.includes(card.name)),
-    { ...layout.font, isBold: true },
+    { ...layout.font, isBold: true, isConfined: false },
     room,
   );
   const shapes = [
     rect(box, { fill: palette.panel, stroke: colour, "stroke-width": isActive ? 3.5 : 1.5, rx: 8 }),
     rect(bandOf(box, top, layout.head), { fill: colour, "fill-opacity": isActive ? 1 : 0.12, rx: 8 }),
     ...drawText(name, left, top + 3, ink),
-    ...drawText(abridge(words, layout.font, room - name.width), left + name.width + 10, top + 3, ink),
+    ...drawText(
+      abridge(words, { ...layout.font, isConfined: false }, room - name.width),
+      left + name.width + 10,
+      top + 3,
+      ink,
+    ),
     ...drawCode(index, wait === "" || isFault ? colour : palette.muted, pen),
   ];
   let [bottom, buffer]: [number, Box?] = [top + box.height - 3];
-  for (const { kind, text } of layout.views[at]?.[index]?.notes.toReversed() ?? []) {
+  for (const { kind, text } of notes.toReversed()) {
     bottom -= text.height + 4;
     const band = bandOf(box, bottom + 1, text.height + 2, 4);
     const edge = kind === "buffer" ? { stroke: palette.muted, "stroke-dasharray": "4 3" } : {};
@@ -102,18 +106,20 @@ function drawCode(index: number, colour: string, { memory, layout, palette, at }
 }
 
 /** If the cells do not all fit, those that were used most recently stay. */
-function selectCells({ memory, layout: { cells, room, font }, at }: Pen): readonly number[] {
-  if (sum(cells) <= room) return [...cells.keys()];
-  const uses = memory.frames.slice(0, at + 1).flatMap(({ read, write }) => [read?.cells ?? [], write?.cells ?? []]);
-  const ranked = [...new Set([...uses.toReversed().flat(), ...cells.keys()])];
+function selectCells({ memory, layout, at }: Pen): readonly number[] {
+  const { cells, columns, room, font } = layout;
+  if (hasAllCells(layout)) return [...cells.keys()];
+  const uses = memory.frames.slice(0, at + 1).flatMap(({ read, write }) => [write ?? [], read ?? []].flat());
+  const latest = uses.sort((one, other) => other.frame - one.frame).flatMap((use) => use.cells);
+  const ranked = [...new Set([...latest, ...cells.keys()])];
   const heights = ranked.map((cell) => cells[cell] ?? 0);
-  const kept = ranked.filter((_, rank) => font.lineHeight + sum(heights.slice(0, rank + 1)) <= room);
+  const kept = ranked.filter((_, rank) => font.lineHeight + heightOfRows(heights.slice(0, rank + 1), columns) <= room);
   return kept.sort((one, other) => one - other);
 }
 
 function drawCells(pen: Pen): Shape {
   const { scene, memory, layout, palette, at } = pen;
-  const { panel, font, small, head } = layout;
+  const { panel, font, small, head, columns, isUpright } = layout;
   const { values, read, write } = present(memory.frames[at]);
   const [left, right, top] = [
     panel.x - panel.width / 2 + PAD,
@@ -133,7 +139,7 @@ function drawCells(pen: Pen): Shape {
   };
   const arrow = (cell: Box, access: Access): readonly Shape[] => {
     const card = layout.cards[cardOf(access)];
-    if (card === undefined || card.x === cell.x || access.frame !== at) return [];
+    if (card === undefined || card.x === panel.x || access.frame !== at) return [];
     const [side, reach] = [Math.sign(card.x - cell.x), card.height / 2 - 10];
     const y = Math.max(card.y - reach, Math.min(card.y + reach, cell.y));
     const tip = { x: cell.x + (side * cell.width) / 2, y: cell.y };
@@ -150,30 +156,34 @@ function drawCells(pen: Pen): Shape {
   };
   const shown = selectCells(pen);
   let bottom = top + head + 3;
-  const cells = shown.map((cell) => {
+  const cells = shown.map((cell, place) => {
+    const width = panel.width / columns;
+    const column = { ...panel, x: left - PAD + ((place % columns) + 0.5) * width, width };
     const [name = "", height = 0] = [memory.cells[cell], layout.cells[cell]];
-    const { text, isBelow } = placeValue(name, values[cell] ?? "", font, panel);
-    const [box, y] = [bandOf(panel, bottom + 1, height - 2, 4), bottom + 3];
+    const { text, isBelow } = placeValue(name, values[cell] ?? "", font, column);
+    const [box, y] = [bandOf(column, bottom + 1, height - 2, 4), bottom + 3];
     const marks = [write, read].flatMap((access) => (access?.cells.includes(cell) ? access : []));
     const ink = write?.frame === at && marks.includes(write) ? palette.onMark : palette.text;
     const comment = layout.comments[cell];
     const below = comment ? drawText(comment, left, bottom + height, palette.muted) : [];
-    bottom += height + (comment?.height ?? 0);
+    if ((place + 1) % columns === 0 || place + 1 === shown.length) bottom += height + (comment?.height ?? 0);
     return group(["cell", ...marks.map((each) => (each === write ? "last-write" : "last-read"))].join(" "), [
+      ...(columns > 1 ? [rect(box, { fill: palette.panel, rx: 4 })] : []),
       ...marks.flatMap((access) => [mark(box, access), ...arrow(box, access)]),
-      ...drawText(trim(name, font), left, y, ink),
-      ...drawText(text, right, y + (isBelow ? font.lineHeight : 0), ink, "end"),
+      ...drawText(trim(name, font), column.x - width / 2 + PAD, y, ink),
+      ...drawText(text, column.x + width / 2 - PAD, y + (isBelow ? font.lineHeight : 0), ink, "end"),
       ...below,
     ]);
   });
   const hidden = memory.cells.length - shown.length;
   const legend = [read, write].flatMap((access, row) => {
-    const y = top + panel.height - 5 - (2 - row) * small.lineHeight;
+    const x = isUpright && row === 1 ? panel.x + PAD : left;
+    const y = top + panel.height - 5 - (isUpright ? 1 : 2 - row) * small.lineHeight;
     const named = wrap([`${actorOf(access)} ${row === 0 ? "read" : "wrote"}`], small, Infinity);
-    const isNamed = access?.frame === at && named.width + 21 <= right - left;
+    const isNamed = access?.frame === at && named.width + 21 <= (right - left) / (isUpright ? 2 : 1);
     const text = isNamed ? named : trim(row === 0 ? "last read" : "last write");
-    const sample = { x: left + 7, y: y + small.lineHeight / 2, width: 14, height: 11 };
-    return access ? [mark(sample, access), ...drawText(text, left + 21, y, palette.muted)] : [];
+    const sample = { x: x + 7, y: y + small.lineHeight / 2, width: 14, height: 11 };
+    return access ? [mark(sample, access), ...drawText(text, x + 21, y, palette.muted)] : [];
   });
   return group("shared", [
     rect(panel, { fill: palette.hover, rx: 8 }),

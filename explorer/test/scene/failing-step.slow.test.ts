@@ -1,0 +1,71 @@
+import { describe, expect, it } from "vitest";
+import { chromium, expectText, linkTo, openBrowser, poll, showTab } from "../open-browser.js";
+import { button, expectStanding, expectWords, move } from "./game-moves.js";
+
+const ORDER = `spec Order
+type Msg = Data(n: 1..2)
+channel wire of Msg
+process Sender {
+  one: send Data(1) to wire
+  two: send Data(2) to wire
+}
+process Receiver {
+  var last: 0..2 = 0
+  get: receive Data(n) from wire
+       assert n > last
+       last := n
+       goto get
+}
+done when true`;
+
+const BANK = `spec Bank
+var balance: int = 10
+process Atm(i in 1..2) {
+  look: when balance >= 7
+  take: balance := balance - 7
+  verify: assert balance >= 0
+}
+done when true`;
+
+describe.skipIf(chromium === undefined)("the step whose assertion fails", () => {
+  const opened = openBrowser("/");
+
+  it("is the last picture of a counterexample and of a game", async () => {
+    const page = await opened.open(linkTo(ORDER));
+    await showTab(page, "Scene");
+    const failing = /^State 4: .*Data 1 from Sender to Receiver, received.*an assertion fails/;
+    await expectWords(page).toMatch(failing);
+    await button(page, "The step before").click();
+    await expectWords(page).toMatch(/^State 3: /);
+    expect(await page.locator(".scene .fault").count()).toBe(0);
+    await page.keyboard.press("ArrowLeft");
+    await expectWords(page).toMatch(/^State 2: /);
+    await page.keyboard.press("ArrowRight");
+    await expectWords(page).toMatch(failing);
+
+    await button(page, "Try to break it").click();
+    await move(page, 1, /^Steps of Sender/);
+    await move(page, 2, /^Steps of Sender/);
+    await move(page, 3, /^Deliver Data 2/);
+    await move(page, 4, /^Deliver Data 1/);
+    await expectWords(page).toMatch(failing);
+  });
+
+  it("has the caption of the red card, and Enter stays with its process until then", async () => {
+    const page = await opened.open(linkTo(BANK));
+    await showTab(page, "Scene");
+    const expectFocus = () => poll(() => page.evaluate("document.activeElement.ariaLabel"));
+    await button(page, "Try to break it").click();
+    await move(page, 1, /^Steps of Atm\(1\)/);
+    await button(page, /^Steps of Atm\(2\)/).press("Enter");
+    await expectFocus().toMatch(/^Steps of Atm\(2\).*take/);
+    await page.keyboard.press("Enter");
+    await expectWords(page).toMatch(/^State 3: Atm\(2\)/);
+    await move(page, 4, /^Steps of Atm\(1\)/);
+    await move(page, 5, /^Steps of Atm\(2\)/);
+    await expectStanding(page).toContain("You broke the assertion");
+    await expectText(page, ".scene .caption").toContain("Atm(2): verify");
+    await expectText(page, ".scene .fault").toContain("Atm(2)");
+    await poll(() => page.locator(".picture:focus").count()).toBe(1);
+  });
+});
