@@ -1,11 +1,11 @@
 import type { Page } from "puppeteer-core";
 import { afterEach, beforeAll, describe, expect, it } from "vitest";
-import { present } from "../../src/base/present.js";
-import { needs } from "../../test/support/command.js";
-import { findFirefox } from "./browser.js";
-import { launchFirefox } from "./firefox.js";
-import { linkTo, poll, TIMEOUT_MS } from "./open-browser.js";
-import { serve } from "./serve.js";
+import { present } from "../../../src/base/present.js";
+import { needs } from "../../../test/support/command.js";
+import { findFirefox } from "../browser.js";
+import { linkTo, poll, TIMEOUT_MS } from "../open-browser.js";
+import { serve } from "../serve.js";
+import { launchFirefox } from "./launch.js";
 
 const firefox = findFirefox();
 
