@@ -129,7 +129,10 @@ function arrange(memory: Memory, { area, width, scene }: Stage, size: number): M
   const below = scene.ending.verdict && !isUpright ? 0 : BELOW;
   const share = (isUpright ? 0.4 : isQuartered ? 0.5 : 1) * area.height - rim - below;
   const most = isUpright ? Math.max(share, MIN_CELL_ROWS * (font.lineHeight + 6)) : share;
-  const wrapped = memory.comments.map((text) => wrap([text], COMMENT, panelWidth - 2 * PAD));
+  // A line that ends in `…` would seem to be cut off.
+  const wrapped = memory.comments.map((text) =>
+    wrap([text.replaceAll("… ", "…\u00a0")], COMMENT, panelWidth - 2 * PAD),
+  );
   const hasComments = !isUpright && sum(cells) + heightOf(wrapped) <= most;
   const comments = hasComments ? wrapped : [];
   const room = Math.min(heightOfRows(cells, columns) + heightOf(comments), most);
