@@ -38,7 +38,7 @@ describe.skipIf(chromium === undefined)("on a projector", () => {
 
   it("split votes are named, and their loop is described once", async () => {
     const page = await opened.open("#examples/partial_cut.steps?model=collisions&scene", { viewport });
-    await expectText(page, ".scene svg").toMatch(/a leader needs two/);
+    await expectText(page, ".verdict .comment").toMatch(/a leader needs two/);
     await expectText(page, ".scene svg").toMatch(/raises term and numbers in inbox by 1/);
     expect(await page.locator(".scene .tools .bad").count()).toBe(0);
   });
