@@ -29,7 +29,7 @@ describe.each(OPERATORS)("a %s b", (operator) => {
 
   it("has the right value or an error, in both engines", async () => {
     const spec = (rows: readonly (readonly unknown[])[], body: string): string => `spec T
-      var row: (-1..${MAX}, -1..${MAX}, 0..${MAX}) in {${rows.map(([a, b, c = 0]) => `(${a}, ${b}, ${c})`)}}
+      var row: (-1..${MAX}, -1..${MAX}, 0x0..${MAX}) in {${rows.map(([a, b, c = 0]) => `(${a}, ${b}, ${c})`)}}
       action A { let (a, b, c) = row  ${body} }
       done when true`;
     const right = pairs.filter(([, , result]) => result !== undefined);
@@ -41,7 +41,7 @@ describe.each(OPERATORS)("a %s b", (operator) => {
 
   it("stays within the bounds that the compiler infers", () => {
     const text = `spec T
-      var a: 0..9 = any  var b: 2..5 = any  var s: set of int = {}
+      var a: 0..0x9 = any  var b: 2..5 = any  var s: set of int = {}
       action A { when s == {}  s := {a ${operator} b, 5 ${operator} b, a ${operator} 4, 12 ${operator} 3} }`;
     expect(agree(modelOf(text), 100)).toBe(80);
   });
@@ -74,6 +74,9 @@ it.each([
   ["x := x | 1 ^ x", /^E0125 `\|` and `\^`/],
   ["x := 2 ^ x", /^E0124 there is no operator for powers/],
   ["x := x ^ 2", /^E0124 there is no operator for powers/],
+  ["x := 3 ^ x", /^E0124 there is no operator for powers/],
+  ["x := x ^ x", /^E0124 there is no operator for powers/],
+  ["x := x ^ x - 1", /^E0124 there is no operator for powers/],
   ["x := ~x", /`~` can only follow `&`/],
   ["x := x & !1", /write `~`, not `!`/],
   ["x := x &^ 1", /write `a & ~b`/],
@@ -89,6 +92,10 @@ it.each([
   expect(diagnostics.map((each) => `${each.code} ${each.message} ${each.hint}`)).toEqual([
     expect.stringMatching(message),
   ]);
+});
+
+it.each(["x := x ^ 1", "x := x ^ x  when x < 0b10", "x := x ^ x  when x & 1 == 0"])("%s is no power", (body) => {
+  expect(refusal(actionSpec(body))).toEqual([]);
 });
 
 it("is formatted with its literals as they are written", () => {
