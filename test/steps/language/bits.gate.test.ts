@@ -170,6 +170,21 @@ describe("a trace", () => {
       invariant One: forall a, b in 1..2: holdsLease(a) and holdsLease(b) => a == b`);
     expect(report).toMatch(/holdsLease\(a\) +is true.*now < ends\[a\] +is true.*now < ends\[b\] +is true/s);
   });
+
+  it.each([
+    ["v * 2 == 4", "x[1] + x[2]", /\(x\[1\] \+ x\[2\]\) \* 2 == 4 +is true/, /\] \+ x\[2\] \*/],
+    ["size({a in 1..2: a != v}) > 0", "a", /f\(a\) +is true/, /a != a/],
+    ["(exists k in 1..2: k == v) and (forall k in 1..2: k > 0)", "a", /1 == a +is true/, /forall \d/],
+    ["let k = x[v]: k > 0", "a", /x\[a\] +is 1/, /\bk\b/],
+  ])("keeps the meaning of %s with the argument %s", async (body, argument, shown, hidden) => {
+    const report = await reportOf(`spec T
+      var x: 1..2 -> 0..3 = [_: 1]
+      def f(v: int) = ${body}
+      action A { skip }
+      invariant I: forall a in 1..2: not (f(${argument}) and f(2))`);
+    expect(report).toMatch(shown);
+    expect(report).not.toMatch(hidden);
+  });
 });
 
 describe("atomics.steps", () => {

@@ -4,7 +4,7 @@ import type { IsPassed } from "../../../engine/engine.js";
 import type { Explanation, NamedValue } from "../../../engine/result.js";
 import type { Part } from "../../../engine/transition-system.js";
 import type { Binding, Expr, ExprNode } from "../../ir/ir.js";
-import { bindingsOf, namesOfBinders } from "../../ir/visit.js";
+import { allParts, bindingsOf, namesOfBinders } from "../../ir/visit.js";
 import { same, type Value } from "../../values/value.js";
 import { namedValue } from "../../values/words.js";
 import { forEachChoice } from "../semantics/binders.js";
@@ -62,6 +62,16 @@ function withNamesReplaced(part: Part, texts: ReadonlyMap<string, string>): Part
   return { ...part, text: part.text.replace(name, (word) => texts.get(word) ?? word) };
 }
 
+/** True if the text needs no parentheses as an operand. */
+function isOperand(text: string): boolean {
+  const outer = text.replace(/\([^()]*\)|\[[^[\]]*\]|\{[^{}]*\}/g, "");
+  return outer === text ? /^[\p{L}\d_#']*(\.[\p{L}\d_']+)*$/u.test(text) : isOperand(outer);
+}
+
+function wordsIn(text: string): readonly string[] {
+  return text.split(/[^\p{L}\d_]+/u);
+}
+
 interface Bound {
   readonly name: string;
   readonly value: Value;
@@ -75,6 +85,8 @@ class PredicateExplainer {
   readonly #bound: Bound[] = [];
   /** The names that a conclusion is going to bind. */
   readonly #reserved: Bound[] = [];
+  /** True if values will replace the bound names, so that only a part can show where they come from. */
+  #showsLets = false;
 
   constructor(
     readonly frame: Frame,
@@ -116,6 +128,7 @@ class PredicateExplainer {
         this.#explainWithPremise(expr.condition, holds(expr.condition, this.frame) ? expr.then : expr.else);
         break;
       case "let":
+        if (this.#showsLets) this.#addLeaf(expr.value);
         bindLet(expr, this.frame);
         if (this.#tryBind(bindingsOf(expr.pattern))) this.explain(expr.body, isAlone);
         else this.#addLeaf(expr);
@@ -197,15 +210,23 @@ class PredicateExplainer {
 
   /** Explains one of several calls, with its arguments in place of the parameters: `now < ends[a]` for `holds(a)`. */
   #explainForArguments(call: ExprNode<"call">): void {
-    const { parameters, body } = present(this.frame.program.model.definitions[call.definition]);
+    const { definitions } = this.frame.program.model;
+    const { parameters, body } = present(definitions[call.definition]);
     const inner = new PredicateExplainer(this.frame, false, undefined, this.depth - 1);
+    inner.#showsLets = true;
     inner.explain(body, false);
     const texts = new Map(inner.bindings.map(({ name, value }) => [name, briefText(value, MAX_VALUE_LENGTH)]));
     for (const [at, { name }] of parameters.entries()) {
       const text = this.frame.text(present(call.arguments[at]).span);
-      texts.set(name, /^[\p{L}\d_.#]+(\[.*\]|\(.*\))?$/u.test(text) ? text : `(${text})`);
+      texts.set(name, isOperand(text) ? text : `(${text})`);
     }
-    this.parts.addDetails(inner.parts.list.map((part) => withNamesReplaced(part, texts)));
+    // A part that binds a name has `:` or `for`. With `a` for `i`, `{a in S: a != i}` would mean another set.
+    const touched = new Set([...texts].flat().flatMap(wordsIn));
+    const clashes = allParts(body, definitions)
+      .flatMap((part) => (part.kind === "binding" && !parameters.includes(part.binding) ? part.binding.name : []))
+      .filter((name) => touched.has(name));
+    const isSafe = ({ text }: Part) => !/:|\bfor\b/.test(text) || !wordsIn(text).some((word) => clashes.includes(word));
+    this.parts.addDetails(inner.parts.list.filter(isSafe).map((part) => withNamesReplaced(part, texts)));
   }
 
   /** Records the values of names. Returns false and records nothing if one of them already has another value. */
