@@ -33,7 +33,11 @@ export function scopeOf(r: NameResolver, part: Part, parts: readonly Part[]): Sc
     if (imported !== undefined) add(imported, declaration);
   }
   add(part, undefined);
-  for (const [name, symbol] of yielding) if (scope.find(name) === undefined) scope.add(symbol, name);
+  for (const [name, symbol] of yielding) {
+    if (scope.find(name) !== undefined) continue;
+    scope.add(symbol, name);
+    scope.yielding.add(name);
+  }
   return scope;
 }
 

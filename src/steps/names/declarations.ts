@@ -179,14 +179,14 @@ function reportStructure(r: NameResolver, d: Routine["declaration"], errors: rea
 
 function checkLabelNames(r: NameResolver, { scope }: NameContext, { labels }: Routine): void {
   for (const label of labels) {
-    const other = scope.find(label.text);
+    const other = scope.findClash(label.text);
     if (other !== undefined) r.report(labelTaken(label, other));
   }
 }
 
 function declareParameter(r: NameResolver, globals: Scope, process: ProcessSymbol): void {
   if (process.parameter === undefined) return;
-  const other = globals.find(process.parameter.name);
+  const other = globals.findClash(process.parameter.name);
   if (other !== undefined) r.reportClash(process.parameter, nameShadows(process.parameter.node.span, other));
   r.symbolOf.set(process.parameter.node, process.parameter);
 }
@@ -194,7 +194,7 @@ function declareParameter(r: NameResolver, globals: Scope, process: ProcessSymbo
 function declareLocals(r: NameResolver, context: NameContext): void {
   for (const local of context.process?.locals ?? []) {
     if (local.name === "at") r.report(localNamedAt(local.declaration.name.span));
-    const other = context.scope.find(local.name);
+    const other = context.scope.findClash(local.name);
     if (other?.kind === "local")
       r.reportClash(local, repeatedName("local variable", local.declaration.name, other.declaration.name.span));
     else if (other !== undefined) r.reportClash(local, nameShadows(local.declaration.name.span, other));

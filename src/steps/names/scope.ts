@@ -23,11 +23,18 @@ export type PatternPlace = "part" | "selecting part" | "arm" | "let" | "binder" 
 /** The names visible in one scope: its own, and those of the surrounding scopes. */
 export class Scope {
   readonly #symbols = new Map<string, AnySymbol>();
+  /** Its names that another one may shadow: see `isYielding`. */
+  readonly yielding = new Set<string>();
 
   constructor(readonly outer: Scope | undefined) {}
 
   find(name: string): AnySymbol | undefined {
     return this.#symbols.get(name) ?? this.outer?.find(name);
+  }
+
+  /** Returns the symbol that keeps a declaration from taking this name. */
+  findClash(name: string): AnySymbol | undefined {
+    return this.yielding.has(name) ? undefined : (this.#symbols.get(name) ?? this.outer?.findClash(name));
   }
 
   /** `name` differs from that of the symbol if a file writes an imported name in another way than the main file. */
@@ -159,7 +166,7 @@ export function bind(
   mayCompare = false,
 ): BindingSymbol {
   const symbol: BindingSymbol = { kind: "binding", name, node, ...r.flags.get(node) };
-  const other = context.scope.find(name);
+  const other = context.scope.findClash(name);
   const label = context.routine?.labels[context.routine.labelIndices.get(name) ?? -1];
   if (other !== undefined && labelSinceBinding(r, context, other) === undefined) {
     const isQuantified = other.kind === "binding" && r.quantified.has(other.node);

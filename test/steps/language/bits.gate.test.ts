@@ -195,6 +195,15 @@ describe("atomics.steps", () => {
     expect(await graph(`${head}action A { ${body} }`)).toBe("1 1 1");
   });
 
+  it.each([
+    "process P { fetchAdd: x := 2  futexWait: goto fetchAdd }",
+    "process P(fetchOr in 1..2) { var newFutex: 0..7 = 1  a: newFutex := fetchOr  b: x := newFutex  goto a }",
+    "action A(futexWait in 1..2) { let fetchOr = futexWait  x := fetchOr }",
+    "procedure p(futexWake: 1..2) { var fetchAdd: 1..2 = futexWake  a: x := fetchAdd }  process P { b: p(2)  goto b }",
+  ])("leaves the inner names of %s", async (own) => {
+    expect(await graph(head + own)).toBe(await graph(head.replace(/import.*/, "") + own));
+  });
+
   it("leaves a spec its own names", async () => {
     const own = "type Futex = idle | busy\ndef fetchAdd(n) = n + 1\nvar futexWait: Futex = idle\n";
     expect(await graph(`${head}${own}action A { assert fetchAdd(x) == 2 and futexWait == idle }`)).toBe("1 1 1");
