@@ -186,7 +186,7 @@ def newFutex: Futex = {sleepers: {}, isSpurious: false}
 def spuriousFutex: Futex = {sleepers: {}, isSpurious: true}
 
 /// If the word has the expected value, sleeps until a wake. The test and going to sleep are one step.
-atomic procedure futexWait(var futex: Futex, var word: int, expected: int, me: int) {
+atomic procedure futexWait(var futex: Futex, var word: int, expected: -0x8000_0000..0xFFFF_FFFF, me: int) {
   test:  assert me not in futex.sleepers says "two threads use the number {me}"
          if word != expected { return }
          if futex.isSpurious {

@@ -195,6 +195,13 @@ describe("atomics.steps", () => {
     expect(await graph(`${head}action A { ${body} }`)).toBe("1 1 1");
   });
 
+  it("lets a futex have all 32 bits", async () => {
+    const result = await run(`${head}var w: 0..0xFFFF_FFFF = 0x8000_0001  var f: Futex = newFutex
+      process P { a: futexWait(f, w, w, 1) }
+      invariant Awake: f.sleepers == {}`);
+    expect(formatReport(result)).toContain("Awake fails");
+  });
+
   it.each([
     "process P { fetchAdd: x := 2  futexWait: goto fetchAdd }",
     "process P(fetchOr in 1..2) { var newFutex: 0..7 = 1  a: newFutex := fetchOr  b: x := newFutex  goto a }",
