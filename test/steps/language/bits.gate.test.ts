@@ -29,7 +29,7 @@ describe.each(OPERATORS)("a %s b", (operator) => {
 
   it("has the right value or an error, in both engines", async () => {
     const spec = (rows: readonly (readonly unknown[])[], body: string): string => `spec T
-      var row: (-1..${MAX}, -1..${MAX}, 0..${MAX}) in {${rows.map(([a, b, c = 0]) => `(${a}, ${b}, ${c})`)}}
+      var row: (-1..${MAX}, -1..${MAX}, 0x0..${MAX}) in {${rows.map(([a, b, c = 0]) => `(${a}, ${b}, ${c})`)}}
       action A { let (a, b, c) = row  ${body} }
       done when true`;
     const right = pairs.filter(([, , result]) => result !== undefined);
@@ -41,7 +41,7 @@ describe.each(OPERATORS)("a %s b", (operator) => {
 
   it("stays within the bounds that the compiler infers", () => {
     const text = `spec T
-      var a: 0..9 = any  var b: 2..5 = any  var s: set of int = {}
+      var a: 0..0x9 = any  var b: 2..5 = any  var s: set of int = {}
       action A { when s == {}  s := {a ${operator} b, 5 ${operator} b, a ${operator} 4, 12 ${operator} 3} }`;
     expect(agree(modelOf(text), 100)).toBe(80);
   });
@@ -74,6 +74,9 @@ it.each([
   ["x := x | 1 ^ x", /^E0125 `\|` and `\^`/],
   ["x := 2 ^ x", /^E0124 there is no operator for powers/],
   ["x := x ^ 2", /^E0124 there is no operator for powers/],
+  ["x := 3 ^ x", /^E0124 there is no operator for powers/],
+  ["x := x ^ x", /^E0124 there is no operator for powers/],
+  ["x := x ^ x - 1", /^E0124 there is no operator for powers/],
   ["x := ~x", /`~` can only follow `&`/],
   ["x := x & !1", /write `~`, not `!`/],
   ["x := x &^ 1", /write `a & ~b`/],
@@ -89,6 +92,10 @@ it.each([
   expect(diagnostics.map((each) => `${each.code} ${each.message} ${each.hint}`)).toEqual([
     expect.stringMatching(message),
   ]);
+});
+
+it.each(["x := x ^ 1", "x := x ^ x  when x < 0b10", "x := x ^ x  when x & 1 == 0"])("%s is no power", (body) => {
+  expect(refusal(actionSpec(body))).toEqual([]);
 });
 
 it("is formatted with its literals as they are written", () => {
@@ -163,6 +170,21 @@ describe("a trace", () => {
       invariant One: forall a, b in 1..2: holdsLease(a) and holdsLease(b) => a == b`);
     expect(report).toMatch(/holdsLease\(a\) +is true.*now < ends\[a\] +is true.*now < ends\[b\] +is true/s);
   });
+
+  it.each([
+    ["v * 2 == 4", "x[1] + x[2]", /\(x\[1\] \+ x\[2\]\) \* 2 == 4 +is true/, /\] \+ x\[2\] \*/],
+    ["size({a in 1..2: a != v}) > 0", "a", /f\(a\) +is true/, /a != a/],
+    ["(exists k in 1..2: k == v) and (forall k in 1..2: k > 0)", "a", /1 == a +is true/, /forall \d/],
+    ["let k = x[v]: k > 0", "a", /x\[a\] +is 1/, /\bk\b/],
+  ])("keeps the meaning of %s with the argument %s", async (body, argument, shown, hidden) => {
+    const report = await reportOf(`spec T
+      var x: 1..2 -> 0..3 = [_: 1]
+      def f(v: int) = ${body}
+      action A { skip }
+      invariant I: forall a in 1..2: not (f(${argument}) and f(2))`);
+    expect(report).toMatch(shown);
+    expect(report).not.toMatch(hidden);
+  });
 });
 
 describe("atomics.steps", () => {
@@ -171,6 +193,22 @@ describe("atomics.steps", () => {
   it("has fetchAdd and fetchOr", async () => {
     const body = "let a = fetchOr(x, 4)  let b = fetchAdd(x, -2)  assert (a, b, x) == (1, 5, 3)  x := 1";
     expect(await graph(`${head}action A { ${body} }`)).toBe("1 1 1");
+  });
+
+  it("lets a futex have all 32 bits", async () => {
+    const result = await run(`${head}var w: 0..0xFFFF_FFFF = 0x8000_0001  var f: Futex = newFutex
+      process P { a: futexWait(f, w, w, 1) }
+      invariant Awake: f.sleepers == {}`);
+    expect(formatReport(result)).toContain("Awake fails");
+  });
+
+  it.each([
+    "process P { fetchAdd: x := 2  futexWait: goto fetchAdd }",
+    "process P(fetchOr in 1..2) { var newFutex: 0..7 = 1  a: newFutex := fetchOr  b: x := newFutex  goto a }",
+    "action A(futexWait in 1..2) { let fetchOr = futexWait  x := fetchOr }",
+    "procedure p(futexWake: 1..2) { var fetchAdd: 1..2 = futexWake  a: x := fetchAdd }  process P { b: p(2)  goto b }",
+  ])("leaves the inner names of %s", async (own) => {
+    expect(await graph(head + own)).toBe(await graph(head.replace(/import.*/, "") + own));
   });
 
   it("leaves a spec its own names", async () => {
