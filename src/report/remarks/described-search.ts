@@ -1,4 +1,5 @@
 import { listAxes, MODEL_BOUNDS } from "../../base/bounds.js";
+import { gapsOf } from "../../engine/remarks/gap.js";
 import type { CheckResult, ClaimResult, Rung } from "../../engine/result.js";
 
 /* Chooses the complete search within bounds that a report describes, and finds what that search lacks. */
@@ -32,9 +33,11 @@ export function findDescribed(result: CheckResult): Rung | undefined {
   const receives = ({ untaken }: Rung): boolean =>
     handlers.length === 0 || handlers.some((name) => !untaken.includes(name));
   const costOf = (search: Rung): number => countLacks(lacksOf(search, result));
+  const withoutGaps = (names: readonly string[]) => names.filter((name) => !hasGap(name, result));
   return [renumbered, rung, byEvents]
     .flat()
     .filter((each) => isWritten || receives(each))
+    .map((each) => ({ ...each, claims: withoutGaps(each.claims), loops: withoutGaps(each.loops) }))
     .sort((one, other) => costOf(one) - costOf(other) || other.counts.states - one.counts.states)[0];
 }
 
@@ -47,7 +50,8 @@ export function lacksOf(search: Rung, result: CheckResult): Lacks {
   const { bounds, claims, loops, untaken, unreached, reachedOutside = [], crowded, renumbered } = search;
   const left = listOpen(result).filter(({ name }) => ![...claims, ...loops, ...unreached].includes(name));
   // A renumbered variant may have left the property out.
-  const isProbed = ({ kind }: ClaimResult): boolean => kind === "property" && !isOfEvents(search) && !renumbered;
+  const isProbed = ({ kind, name }: ClaimResult): boolean =>
+    kind === "property" && !isOfEvents(search) && !renumbered && !hasGap(name, result);
   return {
     untaken,
     unreached: [...unreached, ...reachedOutside],
@@ -57,6 +61,11 @@ export function lacksOf(search: Rung, result: CheckResult): Lacks {
     isUnwitnessed: renumbered !== undefined && result.cut !== undefined && result.claims.some(isSought),
     uncovered: left.filter((claim) => !isProbed(claim)),
   };
+}
+
+/** A claim with a gap may fail within the bounds, for example between two ticks. */
+function hasGap(name: string, { gaps }: CheckResult): boolean {
+  return gapsOf(name, gaps).length > 0;
 }
 
 function isSought({ kind, status }: ClaimResult): boolean {

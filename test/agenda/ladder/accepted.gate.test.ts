@@ -77,6 +77,22 @@ describe("the check stays incomplete", () => {
   });
 });
 
+it.each([
+  [
+    "a bug between ticks",
+    `spec S  var n: int = 0  var start: time = now  var isBetween: bool = false
+      action Look { n += 1  if now > start and now < start + 1 { isBetween := true } }
+      invariant P: not isBetween  model m { bounded numbers 2 }`,
+  ],
+  ["an idle prime", `${BEHIND}step invariant P: let c = heard: c' >= c  model m { bounded events 3, late 1 }`],
+  ["a swallowed line", `${BEHIND}property P: round == 1 ~> heard >= 1  model m { ${BOUNDS} }  // a\vb`],
+])("the statement does not cover a claim with %s", async (_, text) => {
+  const report = formatVerdictLines(await check(modelOf(text)), plain).join("\n");
+  expect(report).not.toMatch(/No violation of .*\bP\b/);
+  expect(report).not.toContain("never tested");
+  expect(report).toMatch(/\bP (is|are) not covered\./);
+});
+
 it("a starvation that needs endless work fails", async () => {
   const text = `spec S  var id: int = 0  var isUrgent: bool = false  var isServed: bool = false
     action Request { when not isUrgent  isUrgent := true  id += 1 }
