@@ -44,6 +44,15 @@ it.each(levels)("a proof table shows an unknown remark of the level %s", (level)
   });
 });
 
+it.each([
+  ["E0656", "property Moves: always let c = n: eventually n > c"],
+  ["E0655", "model m { bounded numbers 2, numbers.other 3 }"],
+])("a check that refuses a line with %s shows it as an error, with its hint", async (code, line) => {
+  const refused = { ...spec, text: `spec S  var n: int = 0  action A { n += 1 }\n${line}` };
+  const { errors } = await checkSpec({ spec: refused }, context);
+  expect(errors).toMatchObject([{ code, line: 2, excerpt: line, hint: expect.any(String) }]);
+});
+
 it("an endless spec gets its verdict, and a graph unless a claim needs its true numbers", async () => {
   const endless = { ...spec, text: "spec S  var n: int = 0  action A { n += 1 }  invariant Natural: n >= 0" };
   expect(await checkSpec({ spec: endless }, context)).toMatchObject({

@@ -55,6 +55,9 @@ export async function decideSpec(spec: SpecInput, first: Compilation, options: I
     if (error instanceof WrongValues) return { errors: error.errors };
     if (error instanceof CallError && error.diagnostic.code === "E0769")
       return { errors: [{ message: diagnosticText(error.diagnostic), line: undefined }] };
+    // The check has refused a line of the spec.
+    if (error instanceof CallError && error.diagnostic.span !== undefined)
+      return { errors: [specError({ ...error.diagnostic, source: undefined }, first.source, spec)] };
     throw error;
   }
 }
