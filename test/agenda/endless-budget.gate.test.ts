@@ -55,6 +55,14 @@ describe("the budget does not end", () => {
     expect(reports.map((each) => [each.status, each.isEndless])).toEqual([["incomplete", undefined]]);
   });
 
+  it("bounds that cut nothing, after which renumbering decides", async () => {
+    const model = modelOf(`spec S  channel wire of int  var round: int = 0  var heard: int = 0
+      action Call { when wire == []  round += 1  send round to wire }
+      action Hear { receive r from wire  heard := r }
+      invariant Behind: heard <= round`);
+    expect((await check(model, { ...SMALL, bounded: { messages: 5 } })).status).toBe("holds");
+  });
+
   it("rising bounds", async () => {
     const { cut } = await check(modelOf(rounds(false)), { ...SMALL, bounded: true, maxStates: 500 });
     expect(cut?.kind).toBe("max-states");
