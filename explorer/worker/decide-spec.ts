@@ -57,7 +57,7 @@ export async function decideSpec(spec: SpecInput, first: Compilation, options: I
       return { errors: [{ message: diagnosticText(error.diagnostic), line: undefined }] };
     // The check has refused a line of the spec.
     if (error instanceof CallError && error.diagnostic.span !== undefined)
-      return { errors: [specError({ ...error.diagnostic, source: undefined }, first.source, spec)] };
+      return { errors: [specError({ ...error.diagnostic, source: first.source }, first.source, spec)] };
     throw error;
   }
 }
