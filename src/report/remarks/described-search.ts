@@ -37,7 +37,7 @@ export function findDescribed(result: CheckResult): Rung | undefined {
   return [renumbered, rung, byEvents]
     .flat()
     .filter((each) => isWritten || receives(each))
-    .map((each) => ({ ...each, claims: withoutGaps(each.claims), loops: withoutGaps(each.loops) }))
+    .map((each) => (result.gaps ? { ...each, claims: withoutGaps(each.claims), loops: withoutGaps(each.loops) } : each))
     .sort((one, other) => costOf(one) - costOf(other) || other.counts.states - one.counts.states)[0];
 }
 
