@@ -1,3 +1,4 @@
+import { globSync } from "node:fs";
 import { expect, it } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
@@ -65,6 +66,49 @@ it.each([
     const own = specOf(`spec S  var since: time = now  var on: bool = false  action On { on := true }\n${use}`);
     const walks = await Promise.all(stops.map((_, at) => playIn(own, ...Array(at + 1).fill("wait"))));
     expect(walks.map(({ steps }) => steps.length)).toEqual(stops);
+  }
+});
+
+it.each([
+  ["now >= since + ttl", [4]],
+  ["now - since == ttl", [4, 5]],
+  ["now - since >= ttl and since + ttl + 2 > now", [4, 6]],
+  ["now >= since + 2 * i", [2, 4]],
+  ["isOver(ttl - i)", [2, 3]],
+  ["max(since + 4, now - 1) < now", [5]],
+  ["min(now - since, 9) >= 4", [4]],
+])("time stops where `%s` changes, although its duration is no constant", async (condition, stops) => {
+  const uses = [
+    `action Use(i in 1..2) { when on and ${condition} }`,
+    `action Use(i in 1..2) { when on  let own = ttl  when ${condition.replaceAll("ttl", "own")} }`,
+    `def may(i) = on and ${condition}  action Use(j in 1..2) { when may(j) }`,
+    `property L: forall i in 1..2: always eventually (on and ${condition})`,
+    `process P(i in 1..2) { a: when on  b: if ${condition} { on := false } }`,
+    `invariant I: forall i in 1..2: on => ${condition}`,
+  ];
+  for (const use of uses) {
+    const own = specOf(`spec S  var since: time = now  var on: bool = false  var ttl: 3..9 = 4
+      def isOver(d) = now >= since + d
+      action On { on := true  ttl := 9 }\n${use}`);
+    const walks = await Promise.all(stops.map((_, at) => playIn(own, ...Array(at + 1).fill("wait"))));
+    expect
+      .soft(
+        walks.map(({ steps }) => steps.length),
+        use,
+      )
+      .toEqual(stops);
+  }
+});
+
+it.each(globSync("specs/time/*.steps"))("time passes in the states of a game of %s", async (file) => {
+  const own = { ...specIn(file, ""), model: undefined };
+  const stepper = await stepperOf(own);
+  let state = stepper.initialStates()[0];
+  for (let move = 0; move < 20 && state !== undefined; move++) {
+    const steps = stepper.steps(state);
+    const ticks = await passTime({ spec: own, state });
+    expect(ticks.length > 0).toBe(steps.some(({ step }) => step.isTick));
+    state = steps[(move * move) % steps.length]?.state;
   }
 });
 

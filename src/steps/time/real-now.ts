@@ -15,6 +15,7 @@ import { fromDatum } from "../../typed/values/datum.js";
 import { asProduct, asSequence, compare, entriesOf, keysOf, type Value } from "../../typed/values/value.js";
 import type { InterpretedEngine } from "../engine.js";
 import type { Model } from "../model.js";
+import { evaluateComparisons } from "./comparisons.js";
 import { placeOf } from "./instants.js";
 import { NOW_SLOT } from "./lower.js";
 
@@ -92,7 +93,7 @@ function shownEngine(real: InterpretedEngine, stored: InterpretedEngine): Interp
     ...real,
     variables: [...variables, ...(delayed.length > 0 ? [COUNTDOWNS] : [])],
     values,
-    phaseOf: (state) => countTurns(real.values(state), variables, model),
+    phaseOf: (state) => `${countTurns(real.values(state), variables, model)} ${evaluateComparisons(state, model)}`,
     dueIn: (state) => listDue(state, model),
     stateOf(plain) {
       const paired = withCountdowns(plain, model);
