@@ -116,7 +116,7 @@ function ScenePanel({ session, shown }: { readonly session: Session; readonly sh
           </p>
         )}
         {hasFailed && (
-          <button type="button" onClick={toggleBefore}>
+          <button type="button" class="failing-step" onClick={toggleBefore}>
             {isBefore ? "The failing step" : "The step before"}
           </button>
         )}

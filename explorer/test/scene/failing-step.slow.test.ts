@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { chromium, expectText, linkTo, openBrowser, poll, showTab } from "../open-browser.js";
+import { present } from "../../../src/base/present.js";
+import { chromium, expectText, linkTo, openBrowser, poll, resize, showTab } from "../open-browser.js";
 import { button, expectStanding, expectWords, move } from "./game-moves.js";
 
 const ORDER = `spec Order
@@ -67,5 +68,21 @@ describe.skipIf(chromium === undefined)("the step whose assertion fails", () => 
     await expectText(page, ".scene .caption").toContain("Atm(2): verify");
     await expectText(page, ".scene .fault").toContain("Atm(2)");
     await poll(() => page.locator(".picture:focus").count()).toBe(1);
+  });
+
+  it("has buttons that leave the title of the next steps clear", async () => {
+    const page = await opened.open(linkTo(BANK));
+    await showTab(page, "Scene");
+    await button(page, "Try to break it").click();
+    for (const [at, atm] of [1, 2, 1, 2, 1].entries()) {
+      await move(page, at + 1, new RegExp(`^Steps of Atm\\(${atm}\\)`));
+      if (at < 3) continue;
+      for (const width of [1280, 1024]) {
+        await resize(page, width, 800);
+        const tools = present((await page.locator(".scene .tools").boundingBox()) ?? undefined);
+        const title = present((await button(page, "Next steps").boundingBox()) ?? undefined);
+        expect(tools.x >= title.x + title.width || tools.y + tools.height <= title.y).toBe(true);
+      }
+    }
   });
 });
