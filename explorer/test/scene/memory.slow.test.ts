@@ -61,6 +61,14 @@ describe.skipIf(chromium === undefined)("a game with shared memory", () => {
     await expectText(page, ".game-bar > p").toContain("You broke NoStarvation");
   });
 
+  it("leaves the picture of a run more room on a phone than its long verdict", async () => {
+    const phone = { viewport: { width: 360, height: 640 } };
+    const page = await opened.open("#examples/dijkstra.steps?run=one_turns_back", phone);
+    await expectText(page, ".verdict strong").toContain("Holds");
+    await expectWords(page).toMatch(/^State 15:/);
+    await poll(async () => (await page.locator(".picture").boundingBox())?.height).toBeGreaterThan(256);
+  });
+
   it("shows the code while the verdict is hidden", async () => {
     const page = await opened.open("#examples/bakery.steps?model=hasty", { viewport });
     await expectWords(page).toContain("is violated");
