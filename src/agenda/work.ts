@@ -19,6 +19,8 @@ export const WEIGHTS = {
   rung: 2,
   renumbered: 6,
   covering: 20,
+  /** For each of `SearchCounters.comparisons`. */
+  comparison: 1 / 4,
   run: { steps: 3, tla: 32 },
   calmRun: 4,
   /** For a successor, by the kind of code. */

@@ -100,6 +100,8 @@ export class SearchCounters {
   isStackExhausted = false;
   /** True if a memoised result has differed from a plain evaluation. Then no result of the search counts. */
   hasWrongMemo = false;
+  /** Of two sets of messages, in a covering search. They can grow with the square of its states. */
+  comparisons = 0;
   standstill: Standstill = "unwatched";
   /** See branch-counter.ts. */
   wideStep: WideStep | undefined;

@@ -64,7 +64,7 @@ function allowanceOf(trial: Trial, stage: Stage, attempts: Attempts, turn: Turn)
   const weight = trial.row.name === "covering" ? WEIGHTS.covering : WEIGHTS.renumbered;
   let counted = Infinity;
   const takeTurns: InPause = async ({ counts }) => {
-    const work = workOf(counts, weight);
+    const work = workOf(counts, weight) + WEIGHTS.comparison * counts.comparisons;
     // The finer variant starts from 0 again.
     const added = work > counted ? work - counted : work + COSTS.compiling;
     counted = work;

@@ -2,6 +2,7 @@ import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Remark } from "../../engine/remark.js";
 import type { CheckResult, Counts } from "../../engine/result.js";
+import type { SearchCounters } from "../../engine/search-counters.js";
 import type { SearchLog } from "../further/search-log.js";
 import type { Role } from "../options/role.js";
 import type { Profile } from "../outcome/profile.js";
@@ -26,7 +27,7 @@ export interface SearchSize extends Pick<CheckResult, "engine"> {
 
 /** A search in a pause. */
 export interface PausedSearch extends SearchSize {
-  readonly counts: SearchSize["counts"] & { readonly unexplored: number };
+  readonly counts: SearchSize["counts"] & Pick<SearchCounters, "unexplored" | "comparisons">;
   /** True if it examines its graph for temporal claims while it runs. */
   readonly hasGraph: boolean;
   /** See `LoweringProfile`. */

@@ -152,7 +152,9 @@ export class Covering {
     const depth = (from?.depth ?? 0) + 1;
     const state = { packed, messages, number: states.length, from: from?.number, branch, depth, isOpen: false };
     const rivals = cached(this.#maximal, rest, () => []);
-    if (rivals.some((each) => covers(each, state))) return undefined;
+    const covering = rivals.findIndex((each) => covers(each, state));
+    counters.comparisons += covering < 0 ? 3 * rivals.length : covering + 1;
+    if (covering >= 0) return undefined;
     if (counters.states === this.options.maxStates) counters.end ??= "max-states";
     if (counters.end !== undefined) return undefined;
     for (const each of rivals) if (covers(state, each)) this.#close(each);

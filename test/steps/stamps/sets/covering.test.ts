@@ -21,6 +21,21 @@ describe("covering", () => {
     expect([status, counts.states, unexplored]).toEqual(["holds", 9, 0]);
   });
 
+  test("counts its comparisons, which outgrow its steps if no set covers another", async () => {
+    const post = "action Post(k in bool, n in 0..3) { when x < 3  x += 1  send n to c[k] }";
+    const { model, names } = variantOf(modelOf(`${START}${post}\ndone when true`), true);
+    let comparisons = 0;
+    const { counts } = await checkClaims(
+      model,
+      { claims: names, engine: "generated", stepsPerTurn: 16 },
+      async (at) => {
+        comparisons = at.counts.comparisons;
+        return undefined;
+      },
+    );
+    expect(comparisons).toBeGreaterThan(5 * counts.steps);
+  });
+
   const wide = "var wide: (int, int, int) = (0, 0, 0)\n";
   test.each([
     ["other messages", "either { send 1 to c[true] } or { send 2 to c[true] }", "receive 2 from c[true]", ""],
