@@ -2,10 +2,10 @@ import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import { unlessThrown } from "../base/unless-thrown.js";
 import type { Counters, Engine, EngineFactory, Symmetry } from "../engine/engine.js";
+import { choiceOf, type RepresentativeChoice } from "../engine/language/representative-choice.js";
 import { type ClaimOutline, excerptOf } from "../engine/outline.js";
 import { Permutations } from "../engine/permutations.js";
 import type { SymmetryUsed } from "../engine/reduction.js";
-import { choiceOf, type RepresentativeChoice } from "../engine/representative-choice.js";
 import { type RefinedSpec, type TemporalSemantics, TooManyCases } from "../engine/temporal.js";
 import {
   EvaluationFault,

@@ -88,7 +88,9 @@ describe("before it installs the project, CI", () => {
     };
     for (const [name, script] of Object.entries(stubs))
       writeFileSync(join(bin, name), `#!/bin/sh\necho ${name} >>"${log}"\n${script}\n`, { mode: 0o755 });
-    const { status, stdout } = run("bash", [".ci/run", scope], { env: { PATH: bin, BIN: bin, CHROMIUM: browser } });
+    const { status, stdout } = run("bash", [".ci/run", scope], {
+      env: { PATH: bin, BIN: bin, CHROMIUM: browser, FIREFOX: "" },
+    });
     const called = existsSync(log) ? readFileSync(log, "utf8").match(/apt-get|micromamba|npm/g) : [];
     return { status, stdout, called: [...new Set(called)], missing: stdout.match(/(?<=^missing: )[^ ,]+/gm) ?? [] };
   }

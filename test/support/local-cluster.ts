@@ -3,8 +3,8 @@ import { type BeginRemote, checkOnCluster, workerExpander } from "../../src/chec
 import { monitoredModel } from "../../src/check/monitor/monitored.js";
 import type { CheckOptions } from "../../src/check/options.js";
 import { reduceModel } from "../../src/check/reduce/reduce.js";
+import type { RepresentativeChoice } from "../../src/engine/language/representative-choice.js";
 import type { Outline } from "../../src/engine/outline.js";
-import type { RepresentativeChoice } from "../../src/engine/representative-choice.js";
 import { commitLevel } from "../../src/search/cluster/commit.js";
 import { Expander } from "../../src/search/cluster/expander.js";
 import { SearchFiles } from "../../src/search/cluster/files.js";

@@ -1,6 +1,6 @@
+import type { RepresentativeChoice } from "../../engine/language/representative-choice.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Remark } from "../../engine/remark.js";
-import type { RepresentativeChoice } from "../../engine/representative-choice.js";
 import type { Bounded, CheckResult } from "../../engine/result.js";
 import type { ActionCounts } from "../../engine/search-counters.js";
 import type { Signal } from "../../engine/time-slices.js";

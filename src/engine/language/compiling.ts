@@ -2,8 +2,8 @@ import type { EffectMode } from "../abi/hosted.js";
 import type { InductionCode } from "../abi/induction.js";
 import type { Engine } from "../engine.js";
 import type { Outline } from "../outline.js";
-import type { RepresentativeChoice } from "../representative-choice.js";
 import type { InductionChoices, RefinedSpec } from "../temporal.js";
+import type { RepresentativeChoice } from "./representative-choice.js";
 
 /*
  * How a model becomes code. For example, `{ isReduced: true }` requests code in which each state stands for its orbit.

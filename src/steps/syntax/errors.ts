@@ -370,7 +370,7 @@ export function foreignSend(span: Span): Diagnostic {
 /** `n ** 2`, `n ^ 2`. */
 export function foreignPower(span: Span): Diagnostic {
   return error("E0124", span, "there is no operator for powers", {
-    hint: "write `n * n`, or `1 << n` for a power of 2. For an exclusive or, write a number in bits: `n ^ 0b10`, `0..0xFF`",
+    hint: "write `n * n`, or `1 << n` for a power of 2. For an exclusive or, use a bit literal: `n ^ 0b10`, `0..0xFF`",
   });
 }
 

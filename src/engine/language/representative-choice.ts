@@ -1,4 +1,4 @@
-import { USUAL_LABELLING_LIMIT } from "./permutations.js";
+import { USUAL_LABELLING_LIMIT } from "../permutations.js";
 
 /** Decides which state stands for an orbit. A stored search has to keep that. A new search leaves both members out. */
 export interface RepresentativeChoice {
