@@ -45,7 +45,7 @@ it.each(levels)("a proof table shows an unknown remark of the level %s", (level)
 });
 
 it.each([
-  ["E0656", "property Moves: always let c = n: eventually n > c"],
+  ["E0754", "property Moves: always let c = n: eventually n > c"],
   ["E0655", "model m { bounded numbers 2, numbers.other 3 }"],
 ])("a check that refuses a line with %s shows it as an error, with its hint", async (code, line) => {
   const refused = { ...spec, text: `spec S  var n: int = 0  action A { n += 1 }\n${line}` };

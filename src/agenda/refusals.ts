@@ -15,7 +15,7 @@ const FEWER_CASES =
   "let it range over a few constant values, as in `forall id in 1..3: id in sent ~> id in seen`. " +
   "A bug that needs another value then stays hidden";
 
-/** @throws CallError E0656 if a selected property of a `.steps` spec has too many cases */
+/** @throws CallError E0754 if a selected property of a `.steps` spec has too many cases */
 export function refuseUncheckable(model: Outline, claims: readonly string[] | undefined): void {
   const language = languageOf(model);
   if (language.evaluating !== undefined) return;
@@ -29,7 +29,7 @@ export function refuseUncheckable(model: Outline, claims: readonly string[] | un
       if (error instanceof EvaluationFault) continue;
       if (!(error instanceof TooManyCases)) throw error;
       const { name, span } = claimOf(claim, model);
-      const { diagnostic } = callError("E0656", `\`${name}\` cannot be checked: ${error.message}`, FEWER_CASES);
+      const { diagnostic } = callError("E0754", `\`${name}\` cannot be checked: ${error.message}`, FEWER_CASES);
       throw new CallError({ ...diagnostic, source: model.source, span });
     }
   }
