@@ -59,7 +59,7 @@ const MIN_WIDTH = 640;
 const BELOW = 26;
 /** The right end of a title is left free for a badge. */
 export const BADGE = 80;
-/** An upright stage shrinks its letters until this many rows of cells fit. */
+/** On an upright stage, the memory may always take this many rows of cells. */
 const MIN_CELL_ROWS = 4;
 /** The font of a comment, and the most pixels to which one widens the memory. */
 const [COMMENT, MAX_COMMENT] = [{ ...fontOf(14), lineHeight: 16, isConfined: true }, 200];
