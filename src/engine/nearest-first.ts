@@ -2,7 +2,7 @@ import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import type { IdleActor, Wait } from "./result.js";
 
-/* Orders blocked branches by how near they are to being enabled. docs/internals/reports.md has the rule. */
+/* Orders blocked branches by how near they are to being enabled. See docs/internals/reports.md. */
 
 /** A conjunct of a guard, a `receive`, or a choice from a set that depends on the state. */
 export interface Requirement {

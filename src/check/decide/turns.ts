@@ -10,7 +10,7 @@ import { recall } from "./recall.js";
  *   N = 2, 3 and 4 for 1 s each;   N = 2, 3 and 4 for 2 s each;   N = 2 and 3 again, briefly
  *
  * The next turn follows from the rows alone, and the command's main thread keeps them. So the loop goes on where it was
- * if that thread has to terminate a check. See docs/internals/combinations.md.
+ * if that thread has to terminate a check. See docs/internals/decide.md.
  */
 
 /** Plain data. */

@@ -2,7 +2,7 @@ import { combine } from "../../engine/abi/value-tree.js";
 import { type Column, type Columns, type ColumnValue, MAX_COLUMNS } from "./columns.js";
 
 /*
- * Rates states. The least key is expanded next. docs/internals/rarity.md has the formula, and what each part gains.
+ * Rates states. The least key is expanded next. docs/internals/rarity.md has the formula.
  *
  * The *kind* of a step is its transition, with the columns that it changes. A *feature* of a state is the kind of the
  * step to it with the value of one column, the value of a changed column, or that with the value of another. The

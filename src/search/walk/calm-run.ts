@@ -14,7 +14,7 @@ import type { Random, Walker } from "./random-walk.js";
 /*
  * A calm run delivers the messages that are due, and then takes an event: a step that neither receives nor loses one.
  * A delayed message is held, and is not due until an event releases it. The run expands only the branches that it
- * wants, so held messages cost little. docs/internals/walks.md has the measurements behind each rule.
+ * wants, so held messages cost little. docs/internals/walks.md has the reasons for its rules.
  */
 
 /** True if a message between two actors is delayed. `isDown` gives the same answer until the faults change. */

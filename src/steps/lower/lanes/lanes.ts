@@ -12,7 +12,7 @@ import { type DeclaredSet, keysOf, setOfExpr, setOfType, splitKey } from "./decl
 import { findCollectors, findReceivingParameters, useFinder } from "./link-ends.js";
 import { findOnlySubject } from "./subject.js";
 
-/* Chooses the lanes of actions from the declarations. docs/internals/reports.md has the rules. */
+/* Chooses the lanes of actions from the declarations. See docs/internals/reports.md. */
 
 /** A parameter, a key or a field. */
 interface Holder {
