@@ -2,7 +2,7 @@ import { asUnsupported } from "../engine/abi/unsupported.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
 import { engineFactoryOf, languageOf } from "../languages.js";
-import { chooseEngine, withSwitches } from "./choose-engine.js";
+import { withSwitches } from "./choose-engine.js";
 import { conclude, decide } from "./conclude.js";
 import type { InternalOptions } from "./options.js";
 import { type PreparedCheck, prepare } from "./prepare.js";
@@ -31,7 +31,7 @@ export async function* checkOnce(given: Outline, wanted: InternalOptions): Searc
     const plan = planSearches(model, options);
     let next = plan.next();
     while (!next.done) {
-      const exploring = explore(prepareReduced(model, next.value), chooseEngine(next.value));
+      const exploring = explore(prepareReduced(model, next.value));
       // No variable holds the explored states, so that they are freed before the next search.
       const found = await conclude(await decide(yield* exploring));
       next = plan.next(found);

@@ -7,6 +7,7 @@ import { MemoryWatch } from "./memory-watch.js";
 import type { InternalOptions } from "./options.js";
 import { watchFailures } from "./outcome/untraced.js";
 import { ProgressReporter } from "./progress.js";
+import type { StartSearch } from "./search.js";
 import { searchedClaims, selectClaims } from "./select-claims.js";
 import { Slowdowns } from "./slowdowns.js";
 import { refutable } from "./temporal/early-refutation.js";
@@ -25,6 +26,8 @@ export interface PreparedCheck<S> {
   readonly toRefute: readonly number[];
   /** The engine of the spec itself, without reduction. */
   readonly engine: Engine<S>;
+  /** If defined, it starts each search in place of `startSearch`, as on a cluster. */
+  readonly startElsewhere: StartSearch<S> | undefined;
   readonly initialStates: MappedInitialStates<S>;
   readonly slowdowns: Slowdowns;
   readonly clock: Clock;
@@ -57,6 +60,7 @@ export function prepare<S>(make: EngineFactory<S>, model: Outline, options: Inte
     selected,
     claims,
     engine,
+    startElsewhere: options.remote?.startSearch,
     initialStates: new MappedInitialStates(engine),
     toRefute: refutable(model, selected),
     clock,

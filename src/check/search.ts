@@ -1,4 +1,5 @@
 import type { Span } from "../base/source.js";
+import type { Unsupported } from "../engine/abi/unsupported.js";
 import type { Engine } from "../engine/engine.js";
 import type { LoweredModel, Lowering, LoweringLimits } from "../engine/language.js";
 import type { EngineUsed } from "../engine/result.js";
@@ -34,6 +35,9 @@ export interface StartedSearch<S> {
   /** Defined if the language can lower the model. */
   readonly lowerable?: Lowerable<S> | undefined;
 }
+
+/** The construct for which the interpreter replaces the compiled engine. */
+export type Refused = Pick<Unsupported, "construct" | "span">;
 
 export interface Lowerable<S> {
   readonly growth: TeamGrowth;

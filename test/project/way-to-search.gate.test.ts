@@ -10,7 +10,10 @@ const calls = [...textOf("docs/internals/README.md").matchAll(/^\| `(?:\w+\.)?(\
 
 /** Returns the text of a function or method, from its name to the brace that has its indentation. */
 function textOfFunction({ name, path }: (typeof calls)[number]): string {
-  const pattern = new RegExp(String.raw`^( *)(?:export )?async (?:function\*? )?${name}[<(][^]*?^\1\}$`, "m");
+  const pattern = new RegExp(
+    String.raw`^( *)(?:export )?(?:async )?(?:function\*? |class )?${name}(?:[<(]| \{)[^]*?^\1\}$`,
+    "m",
+  );
   return present(pattern.exec(withoutComments(textOf(path)))?.[0]);
 }
 
@@ -29,3 +32,30 @@ it.each(calls.slice(1).map((callee, at) => ({ caller: present(calls[at]), callee
     expect(textOfFunction(callee)).toContain(callee.name);
   },
 );
+
+/** Each name is called, constructed or extended in the text of the one before. */
+const toStart = [
+  { name: "runSearch", path: "src/check/run-search.ts" },
+  { name: "RunningSearch", path: "src/check/run-search.ts" },
+  { name: "startSearch", path: "src/check/choose-engine.ts" },
+];
+const toReference = [
+  { name: "startReference", path: "src/check/choose-engine.ts" },
+  { name: "ReferenceSearch", path: "src/check/reference-search.ts" },
+  { name: "BreadthFirst", path: "src/search/breadth-first.ts" },
+];
+const toCompiled = [
+  { name: "startCompiled", path: "src/check/choose-engine.ts" },
+  { name: "CompiledSearch", path: "src/check/compiled-search.ts" },
+  { name: "PackedSearch", path: "src/search/packed/search.ts" },
+];
+
+it.each([[toReference], [toCompiled]])("the names lead on from runSearch to the breadth-first search: %#", (rest) => {
+  const way = [...toStart, ...rest];
+  for (const [at, callee] of way.slice(1).entries()) {
+    const caller = present(way[at]);
+    expect(textOfFunction(caller)).toMatch(new RegExp(String.raw`(?<![.\w])${callee.name}[<(]`));
+    expect([caller.path, ...importedFiles(caller.path, textOf(caller.path))]).toContain(callee.path);
+  }
+  expect(textOfFunction(present(way.at(-1)))).toMatch(/^ {2}advance\(/m);
+});

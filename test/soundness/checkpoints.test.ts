@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { present } from "../../src/base/present.js";
-import { chooseEngine } from "../../src/check/choose-engine.js";
+import { startSearch } from "../../src/check/choose-engine.js";
 import type { CheckOptions } from "../../src/check/options.js";
 import type { SearchHead, Snapshot } from "../../src/search/packed/checkpoint.js";
 import { SavedNodes } from "../../src/search/packed/interned-nodes.js";
@@ -24,7 +24,7 @@ async function run(model: Model, options: CheckOptions, expanded = Infinity) {
   const all = { ...options, keeper: { due: () => false, keep } };
   const result = await checkWith(interpret, model, all, (engine, limits, ...rest) => {
     const stop = (): boolean => started.search.counters.expanded >= expanded;
-    const started = chooseEngine<Parameters<typeof engine.values>[0]>(all)(engine, { ...limits, stop }, ...rest);
+    const started = startSearch(all, engine, { ...limits, stop }, ...rest);
     return started;
   });
   return { ...result, saved, statuses: Object.fromEntries(result.claims.map(({ name, status }) => [name, status])) };

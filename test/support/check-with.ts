@@ -15,9 +15,9 @@ export async function checkWith<S>(
   make: EngineFactory<S>,
   model: Outline,
   options: InternalOptions,
-  begin: StartSearch<S> = startReference,
+  begin: StartSearch<S> = (engine, limits) => startReference(engine, limits),
 ): Promise<CheckResult> {
   const reduced = reducedCheck(make, model, options);
-  const explored = await runToEnd(explore(prepare(reduced.make, reduced.model, options), begin));
+  const explored = await runToEnd(explore({ ...prepare(reduced.make, reduced.model, options), startElsewhere: begin }));
   return conclude(await decide(explored));
 }

@@ -4,7 +4,7 @@ import type { Checkpoint } from "../../search/packed/checkpoint.js";
 import type { Profile } from "../outcome/profile.js";
 import type { SearchResult } from "../outcome/search-result.js";
 import type { PreparedCheck } from "../prepare.js";
-import type { Search, StartSearch } from "../search.js";
+import type { Refused, Search } from "../search.js";
 import type { Reduction } from "../symmetry-reduction.js";
 import type { TemporalOutcomes } from "../temporal/claims.js";
 import type { EarlyRefutation } from "../temporal/early-refutation.js";
@@ -17,7 +17,8 @@ import type { EarlyRefutation } from "../temporal/early-refutation.js";
 
 /** Everything in which two searches of one check can differ. */
 export interface SearchPlan<S> {
-  readonly startSearch: StartSearch<S>;
+  /** If present, the interpreter searches. An error would hold on to the search that has thrown it. */
+  readonly refused?: Refused;
   readonly reduction: Reduction<S>;
   readonly limits: Pick<BreadthOptions, "continueAfterViolation" | "maxStates" | "maxDepth">;
   readonly isUnmemoised: boolean;

@@ -1,10 +1,9 @@
 import { expect, test } from "vitest";
-import { chooseEngine } from "../../../src/check/choose-engine.js";
+import { startSearch } from "../../../src/check/choose-engine.js";
 import { checkTemporalClaims } from "../../../src/check/temporal/check-temporal.js";
 import { inTimeSlices } from "../../../src/engine/time-slices.js";
 import { check, compile } from "../../../src/index.js";
 import { interpret } from "../../../src/steps/engine.js";
-import type { State } from "../../../src/typed/interpreter/semantics/frame.js";
 import { readerFor, textOf } from "../../support/models.js";
 
 const FILE = "specs/bakery_distributed.steps";
@@ -46,7 +45,7 @@ refines Whole from "whole.steps"`;
   if (model === undefined) throw new Error("it does not compile");
   const engine = interpret(model, []);
   const limits = { continueAfterViolation: false, selected: [0] };
-  const { search } = chooseEngine<State>({})(engine, limits, [], false);
+  const { search } = startSearch({}, engine, limits, [], false);
   await inTimeSlices(search, () => {});
   const options = { stop: () => true, early: undefined, progress: () => {} };
   const stopped = await checkTemporalClaims(engine, search, [0], options);

@@ -1,5 +1,5 @@
 import { present } from "../../../src/base/present.js";
-import { chooseEngine } from "../../../src/check/choose-engine.js";
+import { startSearch } from "../../../src/check/choose-engine.js";
 import type { CheckOptions } from "../../../src/check/options.js";
 import type { StartedSearch } from "../../../src/check/search.js";
 import { assumedOn } from "../../../src/check/temporal/assumed-fairness.js";
@@ -65,7 +65,7 @@ export async function checkAndKeepGraph(model: Outline, given: CheckOptions) {
     };
   };
   const result = await checkWith(engineFactoryOf(model, options.engine), model, options, (engine, ...rest) =>
-    watch(chooseEngine(options)(engine, ...rest), (state) => engine.values(state)),
+    watch(startSearch(options, engine, ...rest), (state) => engine.values(state)),
   );
   return { result, ...present(read)() };
 }

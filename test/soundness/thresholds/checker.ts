@@ -1,5 +1,5 @@
 import { present } from "../../../src/base/present.js";
-import { chooseEngine, withSwitches } from "../../../src/check/choose-engine.js";
+import { startSearch, withSwitches } from "../../../src/check/choose-engine.js";
 import type { CheckOptions } from "../../../src/check/options.js";
 import type { GraphWithPredicates } from "../../../src/check/outcome/search-result.js";
 import { ReferenceSearch } from "../../../src/check/reference-search.js";
@@ -79,7 +79,7 @@ export async function checkWithGraph(model: Outline, wanted: CheckOptions, packe
     };
   };
   const result = await checkWith(engineFactoryOf(model, options.engine), model, options, (engine, limits, ...rest) =>
-    watched(chooseEngine(options)(engine, { ...limits, ...packed, from: limits.from }, ...rest)),
+    watched(startSearch(options, engine, { ...limits, ...packed, from: limits.from }, ...rest)),
   );
   return { result, graph: describe() };
 }
