@@ -3,15 +3,16 @@ import { present } from "../../src/base/present.js";
 import { listUnmet, unreducedOptions } from "../../src/check/expectations.js";
 import { type CheckOptions, type CheckResult, check } from "../../src/index.js";
 import { applyStrict, listTestRemarks, listUnaccepted } from "../../src/report/remarks/of-tests.js";
+import { shownCountsOf } from "../../src/report/remarks/renumbering.js";
 import type { Model } from "../../src/steps/model.js";
 import { projectFiles } from "../support/files.js";
-import { compileSpec, textOf } from "../support/models.js";
+import { compileSpec, textOf, WITH_DEEP_BUGS } from "../support/models.js";
 import { byGroup } from "../support/remarks.js";
 
 /*
  * Runs every model of every spec in the repository through both engines. Verdicts, counts, behaviours, findings and
  * errors must be equal, both with all states visited and with a stop at the first violation. A model of specs/ must
- * also meet its expectations.
+ * also meet its expectations, and keep its row of spec-results.tsv even if it states no counts. `-u` adds a new model.
  */
 
 /**
@@ -28,6 +29,9 @@ const cases = files.flatMap((file) => {
   const { models } = compileSpec(file);
   return (models.length === 0 ? [undefined] : models).map((model) => ({ file, model }));
 });
+
+/** The counts of each model that has been searched, so that the table needs no second search. */
+const searched = new Map<string, ReturnType<typeof shownCountsOf>>();
 
 /** Returns a result with a fixed time and engine. Throws if the engine does not support the model. */
 async function resultOf(model: Model, options: CheckOptions): Promise<CheckResult> {
@@ -63,6 +67,7 @@ test.each(cases.filter(({ file, model }) => !slow.includes(`${file} ${model}`)))
   async ({ file, model: name }) => {
     const model = present(compileSpec(file, name).model);
     const whole = await resultOf(model, { engine: "generated", continue: true, memory: 2 ** 28 });
+    searched.set(`${file} ${name}`, shownCountsOf(whole));
     if (name !== undefined && /^specs\/(?!proofs\/)/.test(file)) await expectAsWritten(model, whole);
     const first = await resultOf(model, { engine: "generated", continue: false, memory: 2 ** 28 });
     const reference = await resultOf(model, { engine: "reference", continue: true });
@@ -85,4 +90,40 @@ test.each(cases.filter(({ file, model }) => !slow.includes(`${file} ${model}`)))
 
 test("the specs have many models", () => {
   expect(cases.length).toBeGreaterThan(150);
+});
+
+/** Counts that a model states are taken as they are: `expectAsWritten` or large-specs.slow.test.ts has tested them. */
+async function countsOf(file: string, name: string): Promise<number[]> {
+  const model = present(compileSpec(file, name).model);
+  const { expectations } = present(model.chosen);
+  const kinds = ["states", "steps", "depth"] as const;
+  const stated = kinds.map((kind) => expectations.flatMap((each) => (each.kind === kind ? [each.count] : []))[0]);
+  if (stated.every((count) => count !== undefined)) return stated;
+  const counts = searched.get(`${file} ${name}`) ?? shownCountsOf(await check(model, { continue: true }));
+  return kinds.map((kind) => counts[kind]);
+}
+
+function outcomeOf(file: string, name: string): string {
+  const { expectations } = present(compileSpec(file, name).model?.chosen);
+  const failing = expectations.flatMap((each) => (each.kind === "fails" ? [each.claim] : []));
+  const within = expectations.flatMap((each) => (each.kind === "holds" ? each.within : []));
+  const holds = within.length === 0 ? "holds" : `holds within \`${within[0]}\``;
+  const stuck = expectations.some((each) => each.kind === "deadlock") ? ["deadlock"] : [];
+  const isGoal = (claim: string): boolean => new RegExp(`^reachable ${claim}\\b`, "m").test(textOf(file));
+  const fails = failing.map((claim) => `${isGoal(claim) ? "does not reach" : "fails"} \`${claim}\``);
+  return [...stuck, ...fails].join(", ") || holds;
+}
+
+test("each model of specs/ keeps its result", async () => {
+  const folders = (path: string): number => path.split("/").length;
+  const specs = files
+    .filter((path) => path.startsWith("specs/") && !WITH_DEEP_BUGS.includes(path))
+    .sort((a, b) => folders(a) - folders(b) || (a < b ? -1 : 1));
+  const rows = ["spec\tmodel\tstates\tsteps\tdepth\toutcome"];
+  for (const file of specs)
+    for (const name of compileSpec(file).models) {
+      const counts = (await countsOf(file, name)).map((count) => count.toLocaleString("en"));
+      rows.push([file.slice("specs/".length), name, ...counts, outcomeOf(file, name)].join("\t"));
+    }
+  await expect(`${rows.join("\n")}\n`).toMatchFileSnapshot("spec-results.tsv");
 });
