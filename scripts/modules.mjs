@@ -5,7 +5,7 @@ import { basename, join } from "node:path";
 import { transformSync } from "rolldown/utils";
 import { digestOf, filesIn, root, STAGES } from "./stages.mjs";
 
-const OPTIONS = { sourcemap: true, tsconfig: false, target: "es2024", typescript: { onlyRemoveTypeImports: true } };
+const OPTIONS = { sourcemap: true, tsconfig: false, target: "esnext", typescript: { onlyRemoveTypeImports: true } };
 
 /** Stand-ins for the files of dist/ that src/ loads by their paths. The validators are built at their first use. */
 const STAND_INS = {

@@ -14,9 +14,10 @@ const manifest = { ...JSON.parse(readFileSync(join(source, "package.json"), "utf
 
 /** The files of the extension, by their paths in it. */
 async function contents() {
-  const { code, modules } = await bundle(join(source, "src/extension.ts"), "cjs");
+  // This runs on the Node inside VS Code, and all else on that of the user.
+  const { code, modules } = await bundle(join(source, "src/extension.ts"), "cjs", "node22");
   // The prover loads Z3 at run time, so the bundle has none.
-  const prover = await bundle(join(root, "dist/node/proof-thread.js"), "esm");
+  const prover = await bundle(join(root, "dist/node/proof-thread.js"), "esm", "esnext");
   const files = {
     "package.json": strToU8(JSON.stringify(manifest, undefined, 2)),
     "extension.js": strToU8(code),
@@ -44,8 +45,8 @@ async function contents() {
 }
 
 /** The module `vscode` is there only in VS Code. */
-async function bundle(input, format) {
-  const made = await rolldown({ input, cwd: root, platform: "node", external: ["vscode"] });
+async function bundle(input, format, target) {
+  const made = await rolldown({ input, cwd: root, platform: "node", external: ["vscode"], transform: { target } });
   const { output } = await made.generate({ format, codeSplitting: false });
   await made.close();
   return output[0];

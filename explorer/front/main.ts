@@ -1,3 +1,4 @@
+import "../polyfills.js";
 import { restoreTheme, toggleTheme } from "../page/theme.js";
 import { startPlayer } from "./player.js";
 

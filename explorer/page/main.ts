@@ -1,3 +1,4 @@
+import "../polyfills.js";
 import { startWorker } from "../worker/start-worker.js";
 import "../theme.css";
 import "./page.css";

@@ -1,3 +1,4 @@
+import "../polyfills.js";
 import { type Context, calls } from "./calls.js";
 import type { Reply, Request } from "./messages.js";
 

@@ -57,9 +57,19 @@ describe("the repository", () => {
     expect(matches(new RegExp(`z3-solver@(?!${wanted})\\d`), files)).toEqual([]);
   });
 
-  it("uses nothing of ES2025 that the Node 22 inside VS Code lacks", () => {
-    const sources = files.filter((path) => /^(src|editors\/vscode\/src)\//.test(path));
-    expect(matches(/Promise\.try|RegExp\.escape|Float16|f16round|\(\?[ims-]+:/, sources)).toEqual([]);
+  it("uses nothing that the types allow and Node 26 lacks", () => {
+    const sources = files.filter((path) => path.startsWith("src/"));
+    expect(matches(/Math\.sumPrecise/, sources)).toEqual([]);
+  });
+
+  it("uses nothing new in browsers or inside VS Code that explorer/polyfills.ts lacks", () => {
+    const hosted =
+      /^(src\/(?!cli\/|conformance\/|node\/)|explorer\/(?!test\/)|website\/.*browser|editors\/vscode\/src)/;
+    const sources = files.filter((path) => hosted.test(path));
+    expect(matches(/\.toArray\(/, sources)).not.toEqual([]);
+    const builtIns = /Error\.isError|\.(to|from|setFrom)(Base64|Hex)\(|JSON\.(isRaw|raw)JSON|Float16|f16round/;
+    expect(matches(builtIns, sources)).toEqual([]);
+    expect(matches(/await using |AsyncDisposableStack|asyncDispose|\(\?[ims-]+:/, sources)).toEqual([]);
   });
 
   it("has no link that leads nowhere", () => {

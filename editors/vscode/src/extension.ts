@@ -1,3 +1,4 @@
+import "../../../explorer/polyfills.js";
 import {
   CodeActionTriggerKind,
   commands,
@@ -13,6 +14,7 @@ import { type CheckReport, constantsRequest, stateNotification } from "../../../
 import { isConfig, partnersOf } from "../../../src/cli/lsp/tla-models.js";
 import { Explorer } from "./explorer.js";
 import { addExploreLenses, addProveLenses } from "./lenses.js";
+import { findNode } from "./node.js";
 import { highlightSpecs, type PreviewPlugin } from "./preview.js";
 import { prove } from "./prove.js";
 import { Reports } from "./reports.js";
@@ -58,11 +60,21 @@ export async function activate(context: ExtensionContext): Promise<PreviewPlugin
       },
     },
   });
-  // The client shows the reason if the server does not start.
-  const start = (): Promise<void> => client.start().catch(() => {});
-  const restart = (): Promise<void> => {
+  // Each opened spec starts the server, but a missing Node is reported only once.
+  let node: Promise<string | undefined> | undefined;
+  const start = async (): Promise<void> => {
+    node ??= findNode(context.extensionPath);
+    const runtime = await node;
+    if (runtime === undefined) return;
+    server.runtime = runtime;
+    // The client shows the reason if the server does not start.
+    await client.start().catch(() => {});
+  };
+  const restart = async (): Promise<void> => {
     Object.assign(server, serverOptions(context.extensionPath));
-    return client.isRunning() ? client.restart().catch(() => {}) : start();
+    node = undefined;
+    if (client.isRunning()) await client.stop().catch(() => {});
+    await start();
   };
   const constantsOf = (uri: string, model: string | undefined) =>
     client.sendRequest<string[]>(constantsRequest, { uri, model });
@@ -79,9 +91,10 @@ export async function activate(context: ExtensionContext): Promise<PreviewPlugin
       const uri = window.activeTextEditor?.document.uri.toString();
       return uri === undefined ? undefined : commands.executeCommand("everystep.check", uri);
     }),
-    commands.registerCommand("everystep.prove", (uri?: string | Uri, model?: unknown) =>
-      prove({ module: server.module, constantsOf }, uri, model),
-    ),
+    commands.registerCommand("everystep.prove", async (uri?: string | Uri, model?: unknown) => {
+      const runtime = await findNode(context.extensionPath);
+      if (runtime !== undefined) await prove({ runtime, module: server.module, constantsOf }, uri, model);
+    }),
     commands.registerCommand("everystep.restart", restart),
     workspace.onDidGrantWorkspaceTrust(restart),
     workspace.onDidChangeConfiguration((change) => change.affectsConfiguration("everystep.path") && restart()),

@@ -4,14 +4,13 @@ import { pairOf } from "../../../src/cli/lsp/tla-models.js";
 import { languageOfFile } from "../../../src/engine/language.js";
 
 export interface Prover {
+  /** The path of Node. */
+  readonly runtime: string;
   /** The script of the command. */
   readonly module: string;
   /** Returns the constants that `--every` accepts. */
   constantsOf(uri: string, model: string | undefined): Promise<readonly string[]>;
 }
-
-/** On Windows, the program of VS Code writes nothing to a terminal. */
-const NODE = process.platform === "win32" ? "node" : process.execPath;
 
 /** The latest choice of constants, by document. */
 const choices = new Map<string, readonly string[]>();
@@ -31,11 +30,11 @@ export async function prove(prover: Prover, given?: string | Uri, name?: unknown
   const args = [prover.module, "prove", ...modelArguments(uri.fsPath, model, cwd)];
   args.push(...every.flatMap((constant) => ["--every", constant]));
   // VS Code expands variables in a task, also those that run commands, and has no escape for them.
-  if ([cwd, ...args].some((each) => each.includes("${")))
+  if ([cwd, prover.runtime, ...args].some((each) => each.includes("${")))
     return void window.showErrorMessage("VS Code reads ${ in a path as a variable. Rename the file or its folder.");
   // The Everystep of this extension has no Z3 beside it.
-  const env = { ELECTRON_RUN_AS_NODE: "1", NODE_PATH: join(cwd, "node_modules") };
-  const execution = new ProcessExecution(NODE, args, { cwd, env });
+  const env = { NODE_PATH: join(cwd, "node_modules") };
+  const execution = new ProcessExecution(prover.runtime, args, { cwd, env });
   const title = `Prove ${basename(uri.fsPath)}`;
   const task = new Task(
     { type: "process" },

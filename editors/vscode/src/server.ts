@@ -9,7 +9,7 @@ const MAIN = "dist/cli/main.js";
 /** Returns how to start the Everystep of the workspace, or the one that this extension brings. */
 export function serverOptions(extensionPath: string): NodeModule {
   const folder = packageOf(extensionPath);
-  return { module: join(folder, MAIN), args: ["lsp"], transport: TransportKind.stdio };
+  return { runtime: "node", module: join(folder, MAIN), args: ["lsp"], transport: TransportKind.stdio };
 }
 
 function packageOf(extensionPath: string): string {

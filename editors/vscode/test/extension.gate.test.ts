@@ -53,7 +53,7 @@ beforeEach(() => {
 });
 
 describe("Prove in VS Code", () => {
-  const prover = { module: "main.js", constantsOf: async () => ["N", "T"] };
+  const prover = { runtime: "/usr/bin/node", module: "main.js", constantsOf: async () => ["N", "T"] };
   beforeEach(() => void Object.assign(fake, { tasks: [], errors: [], picks: ["for every N"] }));
 
   it("stands beside Check, and proves that model for the ticked constants", async () => {

@@ -89,7 +89,6 @@ function start({ path, uri, model, root }: CheckRequest): ChildProcess {
   return spawn(process.execPath, [fileURLToPath(MAIN), ...args, ...(model ? ["--model", model] : [])], {
     // The channel ends the check if this process is killed.
     stdio: ["pipe", "pipe", "pipe", "ipc"],
-    // VS Code runs this server in its own executable.
-    env: { ...process.env, ELECTRON_RUN_AS_NODE: "1", NO_COLOR: "1" },
+    env: { ...process.env, NO_COLOR: "1" },
   });
 }

@@ -1,3 +1,4 @@
+import "../../../explorer/polyfills.js";
 import { restoreTheme, toggleTheme } from "../../../explorer/page/theme.js";
 import { showDownloadAddress } from "./downloads.js";
 import { startSearch } from "./search.js";
