@@ -44,10 +44,15 @@ it.each(levels)("a proof table shows an unknown remark of the level %s", (level)
   });
 });
 
-it.each([
-  ["E0754", "property Moves: always let c = n: eventually n > c"],
-  ["E0655", "model m { bounded numbers 2, numbers.other 3 }"],
-])("a check that refuses a line with %s shows it as an error, with its hint", async (code, line) => {
+it("a property that cannot be checked leaves the other claims their verdicts", async () => {
+  const moves = "spec S  var n: int = 0  action A { n := 1 }  property Moves: always let c = n: eventually n > c";
+  expect(await checkSpec({ spec: { ...spec, text: moves } }, context)).toMatchObject({ status: "incomplete" });
+  const broken = { ...spec, text: `${moves}  invariant Zero: n == 0` };
+  expect(await checkSpec({ spec: broken }, context)).toMatchObject({ headline: "Fails: Zero." });
+});
+
+it("a check that refuses a line shows it as an error, with its hint", async () => {
+  const [code, line] = ["E0655", "model m { bounded numbers 2, numbers.other 3 }"];
   const refused = { ...spec, text: `spec S  var n: int = 0  action A { n += 1 }\n${line}` };
   const { errors } = await checkSpec({ spec: refused }, context);
   expect(errors).toMatchObject([{ code, line: 2, excerpt: line, hint: expect.any(String) }]);

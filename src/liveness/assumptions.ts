@@ -3,12 +3,14 @@ import type { Formula, Formulas } from "../engine/ltl.js";
 import type { Assumptions, FairGroup } from "../engine/temporal.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../engine/time-slices.js";
 import { Numbers } from "../search/storage/paged-list.js";
+import { automatonOf } from "./buchi.js";
 import { bitsOf, type FairGroups, type NamedGroups } from "./fairness.js";
-import { casesOf, type FormulaGroup, groupOf, operandsOf, sortConjuncts } from "./formula-groups.js";
+import { casesOf, type FormulaGroup, groupOf, operandsOf, sortConjuncts, stateAtomsIn } from "./formula-groups.js";
 import { FALSE, isPrefix, type Lasso, TRUE, truthsAlong } from "./lasso.js";
-import { isPersistent, predicateOf } from "./persistence.js";
+import { isPersistent, persistenceOf, predicateOf } from "./persistence.js";
 import type { PredicateTable } from "./product.js";
 import { hasSelfLoop, refute } from "./refute.js";
+import { singleStepPart } from "./safety.js";
 import type { Graph } from "./state-graph.js";
 
 /*
@@ -18,6 +20,24 @@ import type { Graph } from "./state-graph.js";
 
 /** Some seconds. */
 const MAX_EFFORT = 1 << 19;
+
+/** A formula with fewer atoms has a small automaton. */
+const MIN_ATOMS = 8;
+
+/**
+ * Builds the automata that `AssumedBehaviours.refute` needs for a formula on every graph. A pretest may spare others.
+ *
+ * @throws AutomatonTooLarge
+ */
+export function tryAutomata(formula: Formula, formulas: Formulas): void {
+  if (stateAtomsIn(formula, formulas).length < MIN_ATOMS) return;
+  for (const each of casesOf(formulas.not(formula), formulas)) {
+    const { isAboutLoop, rest } = sortConjuncts(each, formulas);
+    const negation = formulas.not(formulas.withStutterValue(formulas.not(rest), true));
+    const pretested = persistenceOf(negation, formulas) ?? singleStepPart(negation, formulas);
+    if (!isAboutLoop && pretested === undefined) automatonOf(negation, formulas, MAX_EFFORT);
+  }
+}
 
 /** The first step of an actor between states that are not open. */
 interface Example {

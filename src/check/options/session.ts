@@ -69,6 +69,8 @@ export interface Listeners {
   readonly onActionCounts?: ((counts: ActionCounts) => void) | undefined;
   /** Called if the states of `from` cannot be used, so that the search starts again. `reason` is a clause. */
   readonly onRestart?: ((reason: string) => void) | undefined;
+  /** Called before the first search, with sentences on the properties that cannot be checked. */
+  readonly onRefusal?: ((text: string) => void) | undefined;
   /** Called as soon as the check loses speed, workers or the disk. */
   readonly onSlowdown?: ((note: Remark, model: Outline) => void) | undefined;
   /** Called in the pauses of a long search. The result has only the notes on growth, and failures of random runs. */

@@ -2,13 +2,13 @@ import { Worker } from "node:worker_threads";
 import { passedIn, withNewFailures, withoutPassed } from "../../agenda/finds.js";
 import { FOUND_ELSEWHERE, hunt } from "../../agenda/hunt.js";
 import { withCountsOf } from "../../agenda/hunt-account.js";
-import { refuseUncheckable } from "../../agenda/refusals.js";
 import { MAX_STACK_ROOM } from "../../base/limits.js";
 import { switchVariables } from "../../base/shortcuts.js";
 import type { Failures } from "../../check/monitor/monitored.js";
 import type { InternalOptions } from "../../check/options.js";
 import { shortestFailureIn } from "../../check/outcome/trace.js";
 import type { Untraced } from "../../check/outcome/untraced.js";
+import { refuseUncheckable } from "../../check/temporal/uncheckable.js";
 import { mix } from "../../engine/draws.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
@@ -26,7 +26,7 @@ export interface HuntJob {
 /** @param script that of thread.ts. The thread of a search has no compiler. */
 export async function huntInThreads(model: Outline, options: InternalOptions, script: URL): Promise<CheckResult> {
   const { claims, engine, maxDepth, memory, seed = 0, signal, workers = 1 } = options;
-  refuseUncheckable(model, claims);
+  const markRefused = refuseUncheckable(model, options);
   const ending = new AbortController();
   /** The latest result of each further worker. */
   const known = new Map<number, CheckResult>();
@@ -76,7 +76,7 @@ export async function huntInThreads(model: Outline, options: InternalOptions, sc
     if (shortest === undefined && failure !== undefined) throw failure;
     const { status, claims, faults, remarks } = shortest ?? own;
     const cut = shortest && !options.continue ? undefined : own.cut;
-    const result = { ...all.reduce(withCountsOf), status, claims, faults, remarks, cut };
+    const result = markRefused({ ...all.reduce(withCountsOf), status, claims, faults, remarks, cut });
     const further = shortest && !options.continue ? [] : [...others, ...untraced];
     return further.reduce<CheckResult>((each, find) => withNewFailures(each, { remarks: [], ...find }, model), result);
   } finally {

@@ -148,9 +148,10 @@ describe("a rung", () => {
     expect(textOf(await within(ROUNDS + step, { messages: 1, numbers: 2 }))).toContain("P.Flood is never taken");
   });
 
-  it("is not searched for a property that cannot be checked, although its probe can", async () => {
+  it("does not test a property that cannot be checked, although its probe can", async () => {
     const live = "property Live: round == 0 ~> (round == 0 or forall i in 1..1000000: eventually heard != i)";
-    await expect(within(ROUNDS + live, { messages: 1, numbers: 1 })).rejects.toThrow("`Live` cannot be checked");
+    const { claims, bounded } = await within(ROUNDS + live, { messages: 1, numbers: 1 });
+    expect([claims.at(-1)?.status, bounded?.rung?.loops]).toEqual(["not checked yet", []]);
   });
 
   it("gives the usual verdict if no bound cuts the renumbered variant", async () => {

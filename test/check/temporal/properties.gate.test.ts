@@ -170,10 +170,10 @@ describe("formulas", () => {
     expect(compile(clock(property)).diagnostics.map(({ code }) => code)).toContain("E0618");
   });
 
-  test("what would be too many cases is refused, unless it is not selected", async () => {
-    const text = clock("always after(x * 1000)");
-    await expect(checked(text)).rejects.toThrow("cannot be checked: `x * 1000` has more than 1000 values");
-    expect((await checked(text, [])).status).toBe("holds");
+  test("what would be too many cases is not checked, and says so", async () => {
+    const claim = await only(clock("always after(x * 1000)"));
+    expect(claim.status).toBe("not checked yet");
+    expect(claim.reason).toBe("`x * 1000` has more than 1000 values, and each would need its own formula");
   });
 
   test("an error in one is an error of the spec", async () => {
