@@ -24,10 +24,19 @@ it("the page shows at most eight calls from the command to the search, and no fo
   expect(folders.filter((folder, at) => folder !== folders[at - 1])).toEqual(["cli", "node", "agenda", "check"]);
 });
 
+const ordinaryCase = { name: "checkAllStates", path: "src/agenda/check.ts" };
+
+it("check takes the ordinary case first, and then hunts and bounds", () => {
+  const text = textOfFunction({ ...ordinaryCase, name: "check" });
+  const cases = text.match(/\b(?:checkAllStates|hunt|checkInBounds)(?=\()/g);
+  expect(cases?.slice(0, 3)).toEqual([ordinaryCase.name, "hunt", "checkInBounds"]);
+});
+
 it.each(calls.slice(1).map((callee, at) => ({ caller: present(calls[at]), callee })))(
   "$caller.name calls $callee.name by its name, and imports it",
   ({ caller, callee }) => {
-    expect(textOfFunction(caller)).toMatch(new RegExp(String.raw`\b${callee.name}\(`));
+    const own = caller.name === "check" ? ordinaryCase : caller;
+    expect(textOfFunction(own)).toMatch(new RegExp(String.raw`\b${callee.name}\(`));
     expect(importedFiles(caller.path, textOf(caller.path))).toContain(callee.path);
     expect(textOfFunction(callee)).toContain(callee.name);
   },
