@@ -59,7 +59,7 @@ export async function hunt(spec: Outline, given: InternalOptions): Promise<Check
   if (hasEffects(model)) throw effectsInHunt(model);
   const engine = language.engine(model, []);
   const account = new HuntAccount(engine.system.transitions);
-  const head = { ...headOf(engine), ...(model.pluscal && { pluscal: model.pluscal }), seed: seed >>> 0 };
+  const head = { ...headOf(engine), ...(model.tla?.pluscal && { pluscal: model.tla.pluscal }), seed: seed >>> 0 };
   let result: CheckResult = { ...undecidedResult(model, given.claims, INTERRUPTED, 0), ...head, isHunt: true };
   const report = (activity: string): void =>
     given.onProgress?.({ states: 0, steps: 0, depth: 0, queue: 0, seconds: clock.elapsed(), activity });

@@ -92,7 +92,7 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
 /** Leaves out the gaps whose claims have failed, or are not selected. */
 function listOpenGaps(all: readonly Gap[], claims: readonly ClaimResult[], model: Outline): readonly Gap[] {
   const undecided = claims.filter(({ status }) => status === "undecided").map(({ name }) => name);
-  const open = [...undecided, ...(model.postconditions ?? [])];
+  const open = [...undecided, ...(model.tla?.postconditions ?? [])];
   return all.filter((gap) => gap.claims?.some((name) => open.includes(name)) ?? true);
 }
 
@@ -147,7 +147,7 @@ export function headOf<S>({ model, constants }: Engine<S>) {
     spec: model.name,
     file: model.source.name,
     ...dataFilesMember(model),
-    ...(model.defaultConfig && { defaultConfig: model.defaultConfig }),
+    ...(model.tla?.defaultConfig && { defaultConfig: model.tla.defaultConfig }),
     // A model that consists of constants from outside has no name.
     model: model.chosen?.name || undefined,
     constants: model.constants.map(({ name }, index) => ({ name, value: present(constants[index]) })),

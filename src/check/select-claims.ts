@@ -17,7 +17,7 @@ const SEARCHED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invari
 export function selectClaims(model: Outline, names: readonly string[] | undefined): number[] {
   const wanted = names ?? namesOf(model);
   for (const name of wanted ?? []) {
-    if (name === "deadlock" || model.postconditions?.includes(name)) continue;
+    if (name === "deadlock" || model.tla?.postconditions?.includes(name)) continue;
     if (!model.claims.some((claim) => claim.name === name))
       throw new RangeError(`the spec ${model.name} has no claim named ${name}`);
     const refusal = model.claims.find((claim) => claim.name === name)?.refusal;

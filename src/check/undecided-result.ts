@@ -22,7 +22,7 @@ export function undecidedResult(
     spec: model.name,
     file: model.source.name,
     ...dataFilesMember(model),
-    ...(model.defaultConfig && { defaultConfig: model.defaultConfig }),
+    ...(model.tla?.defaultConfig && { defaultConfig: model.tla.defaultConfig }),
     model: model.chosen?.name || undefined,
     constants: [],
     status: "incomplete",

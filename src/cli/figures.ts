@@ -19,7 +19,7 @@ export interface ColumnOptions {
 
 /** Prints the errors in `--column`, so that no search runs in vain. Returns true if there are none. */
 export function acceptColumns(model: Outline, { column = [] }: ColumnOptions): boolean {
-  return model.dataError !== undefined || reportRefusal(() => refuseWrongColumns(model, column));
+  return model.tla?.dataError !== undefined || reportRefusal(() => refuseWrongColumns(model, column));
 }
 
 interface RunFigure {

@@ -348,7 +348,7 @@ async function runConfig(each: TestCase, command: TestCommand, signal: AbortSign
   const searched = expectsOnlyProofs(chosen)
     ? withoutSearch(model, chosen, test.afterSearch)
     : await searchVersions(compilation, chosen, command, signal, [], test.afterSearch);
-  const uncheckedAlgorithms = (model.pluscal ?? [])
+  const uncheckedAlgorithms = (model.tla?.pluscal ?? [])
     .filter((each) => each.checked === "file" && !compilation.renewed?.files.includes(each.file))
     .map((each) => algorithmIn(each.file));
   const tested = await addProofs(

@@ -1,7 +1,8 @@
 import type { Span } from "../base/source.js";
 import type { Count, Datum } from "./datum.js";
-import type { Lane } from "./lanes.js";
+import type { Lane, PartSet } from "./lanes.js";
 import type { WithWords } from "./language/bit-words.js";
+import type { Type } from "./types.js";
 
 export interface NamedValue extends WithWords {
   readonly name: string;
@@ -125,3 +126,42 @@ export interface CallEvent extends WithWords {
 
 /** `name` is that of the parameter. A `var` parameter has the part of a variable that it names: `forks[2]`. */
 export type CallArgument = NamedValue | { readonly name: string; readonly text: string };
+
+export interface TraceVariable extends WithWords {
+  /** `b`, `road`, `P.at`, `P.unchecked`. Those of a process with a parameter are functions of it. */
+  readonly name: string;
+  readonly role: "variable" | "channel" | "pc" | "local";
+  readonly process: string | undefined;
+  /** Undefined in saved runs that lack it. */
+  readonly type?: Type | undefined;
+  /** In TLA+: the text of its `@type` annotation, without aliases. */
+  readonly declaredType?: string | undefined;
+  /** The declared name of the type of its keys, or of the set of its process. */
+  readonly keyName?: string | undefined;
+  /** In `.steps`: the sets of its keys, and of the fields for the sender and the receiver of its elements. */
+  readonly lanes?: readonly PartSet[] | undefined;
+  /** For `pc` of a PlusCal algorithm, whose role is `variable`: the processes whose labels it holds. */
+  readonly processes?: readonly AlgorithmProcess[] | undefined;
+  /** True for the waiting writes of a process, under `memory tso` and `memory safe`. */
+  readonly isBuffer?: boolean | undefined;
+  /** True for `stack` of a PlusCal algorithm. */
+  readonly isStack?: boolean | undefined;
+  /** True if a process of PlusCal declares it. */
+  readonly isLocal?: boolean | undefined;
+  /** The procedure of PlusCal that declares it. */
+  readonly procedure?: string | undefined;
+  /** Present if it belongs to a procedure, a loop or a step of a `.steps` spec. */
+  readonly scope?: VariableScope | undefined;
+}
+
+/** The part of a spec in which a variable is in use. Elsewhere it has its initial value, and reports omit it. */
+export interface VariableScope {
+  /**
+   * - `named`: a local or a parameter of a procedure, or the name of a `for` with labels.
+   * - `hidden`: a key of a `var` argument, or the pending elements of such a `for`.
+   * - `temporary`: it is in use only within a step.
+   */
+  readonly kind: "named" | "hidden" | "temporary";
+  /** The labels of its process at which it is in use, as in `TraceStep.from`. */
+  readonly labels: readonly string[];
+}

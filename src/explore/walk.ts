@@ -131,7 +131,7 @@ export class Walk {
   /** Defined for a module that has only assumptions. */
   get #emptyState(): StepperState | undefined {
     const { model, variables } = this.#stepper;
-    return model.hasOnlyAssumptions && variables.length === 0 ? { values: [], shows: [] } : undefined;
+    return model.tla?.hasOnlyAssumptions && variables.length === 0 ? { values: [], shows: [] } : undefined;
   }
 
   get #here(): Visit | undefined {
@@ -201,7 +201,7 @@ export class Walk {
 
   #view(isUnabridged = false): string[] {
     const here = this.#here;
-    if (this.#stepper.model.hasOnlyAssumptions) return ["", NO_STATES];
+    if (this.#stepper.model.tla?.hasOnlyAssumptions) return ["", NO_STATES];
     if (this.#initial.length === 0) return ["", "The spec has no initial state: `everystep check` shows the reason."];
     if (here === undefined) return formatInitialLines(this.#stepper, this.#initial, this.#style, isUnabridged);
     const before = this.#visits[this.#at - 2];
@@ -494,7 +494,7 @@ export class Walk {
   }
 
   get #present(): Visit {
-    if (this.#stepper.model.hasOnlyAssumptions) throw new CommandError("the module has no states");
+    if (this.#stepper.model.tla?.hasOnlyAssumptions) throw new CommandError("the module has no states");
     if (this.#here === undefined) throw new CommandError("choose an initial state first");
     return this.#here;
   }

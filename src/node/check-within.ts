@@ -55,7 +55,7 @@ export async function checkWithin(
   const start = performance.now();
   let result: CheckResult | undefined;
   try {
-    if (model.dataError !== undefined) throw model.dataError;
+    if (model.tla?.dataError !== undefined) throw model.tla.dataError;
     if (cluster !== undefined) result = await cluster.check(model, options);
     else if (options.hunt) result = await huntInThreads(model, machine.lendTo(model, options), huntScript());
     else result = await check(model, machine.lendTo(model, options));

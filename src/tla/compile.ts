@@ -112,7 +112,8 @@ function compileVersions(language: Language, text: string, options: Options): Tl
   const compileAnew = (renewed: readonly string[]) => compileVersions(language, text, { ...quiet, renewed });
   const both = withRenewed(compilation, doubts, isStored, compileAnew);
   const { model, renewed } = both;
-  return model && renewed ? { ...both, model: { ...model, differingAlgorithms: renewed.files } } : both;
+  if (!model || !renewed) return both;
+  return { ...both, model: { ...model, tla: { ...model.tla, differingAlgorithms: renewed.files } } };
 }
 
 function withoutWrites(host: DataHost): DataHost {
@@ -171,13 +172,7 @@ function compileLoaded(
       ...dataWarnings(spec, options.host),
     ];
     const misreadings = [...gapsOfWarnings(warnings), ...spec.moduleGaps, ...limits];
-    const model = {
-      ...modelOf(machine, classes),
-      language,
-      listSiblings: options.listSiblings,
-      misreadings,
-      configText: spec.input.config.text,
-    };
+    const model = { ...modelOf(machine, classes), language, listSiblings: options.listSiblings, misreadings };
     return { ...refuse(warnings), model, ...data };
   } catch (error) {
     if (error instanceof Refusal) return refuse([error.diagnostic]);

@@ -21,7 +21,7 @@ export function unreadModel(spec: Spec, dataError: CallError): Outline {
       comparisons: () => [],
       stepTerms: refuse,
     },
-    dataError,
+    tla: { dataError },
     name: spec.name,
     source: spec.source,
     chosen: undefined,

@@ -67,7 +67,7 @@ test("a check attaches to a TLA+ search of 9f7f34f, unless it has translated an 
   const input = present("tla" in stored.spec ? stored.spec.tla : undefined);
   const wanted = (pluscal: "auto" | "file") => ({ ...stored, spec: { tla: { ...input, pluscal } } });
   const stale = (checked: "algorithm" | "file") => ({
-    pluscal: [{ file: input.name, translation: "outdated" as const, checked }],
+    tla: { pluscal: [{ file: input.name, translation: "outdated" as const, checked }] },
   });
   expect(differenceOf(stored, wanted("auto"), {})).toBeUndefined();
   expect(differenceOf(stored, wanted("file"), stale("file"))).toBeUndefined();

@@ -21,7 +21,7 @@ it.each([
     ["SPECIFICATION Spec", "CONSTANT defaultInitValue = defaultInitValue"],
   ],
 ])("takes only the evident behaviour of %s", (body, entries) => {
-  expect(compile(body).model?.defaultConfig).toEqual(entries);
+  expect(compile(body).model?.tla?.defaultConfig).toEqual(entries);
 });
 
 const inherited = (body: string) => ({
@@ -44,7 +44,7 @@ it.each([
   [`VARIABLE x Spec == ${formula}`, "EXTENDS B Init == x = 1 Next == x' = 2", [], undefined],
 ])("inherits %s in %s, with the claims %j", (parent, body, claims, taken) => {
   const { model } = compileTla(`---- MODULE M ----\n${body}\n====`, { ...inherited(parent), claims });
-  expect(model?.defaultConfig).toEqual(taken && [`SPECIFICATION ${taken}`]);
+  expect(model?.tla?.defaultConfig).toEqual(taken && [`SPECIFICATION ${taken}`]);
 });
 
 it("proposes the specification of the root module", () => {

@@ -246,7 +246,7 @@ function summarise(
 ): Result {
   const claimsWith = (kind: CheckedProperty["kind"]) => all.flatMap((each) => (each.kind === kind ? each.claim : []));
   // Several claims can share a name, as parts of one formula. It holds only if all of them do.
-  const unchecked = [...namesOf([...beyond, ...claimsWith("unchecked")], model), ...(model.postconditions ?? [])];
+  const unchecked = [...namesOf([...beyond, ...claimsWith("unchecked")], model), ...(model.tla?.postconditions ?? [])];
   const without = (claims: readonly number[], names: readonly string[]): readonly string[] =>
     namesOf(claims, model).filter((name) => !names.includes(name));
   const open = without(claimsWith("open"), unchecked);

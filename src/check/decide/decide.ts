@@ -156,7 +156,7 @@ function joinVersions<C extends Compiled<C>, R extends Result>(
   seconds: number | undefined,
 ): Decision<C, R> {
   const { renewed } = compiled;
-  const files = renewed?.files ?? compiled.model?.differingAlgorithms;
+  const files = renewed?.files ?? compiled.model?.tla?.differingAlgorithms;
   if (files === undefined) return conclude(ofFile, compiled, way);
   const file = way.statusOf(ofFile);
   if (renewed === undefined || ofAlgorithm === undefined) {

@@ -11,7 +11,7 @@ import type { Untraced } from "./untraced.js";
 
 /** Returns the gaps that keep some failures from being reported. */
 function gapsOfFailures({ claims, faults }: Untraced, model: Outline): readonly Gap[] {
-  if (model.followsTlc) return [];
+  if (model.tla?.followsTlc) return [];
   const failed = [...claims.flatMap(({ status, name }) => (status === "fails" ? name : [])), ...faults.map(claimWith)];
   const edited = failed.flatMap((name) => gapsOf(name, model.misreadings)).filter(isOfOverride);
   const limits = faults

@@ -133,7 +133,7 @@ export function coverageOf<S>(engine: Engine<S>, search: SearchResult<S>, claim?
   return {
     of: "states",
     hasAllInitialStates: counters.hasAllInitialStates,
-    hasInitialState: counters.states > 0 || model.hasOnlyAssumptions === true,
+    hasInitialState: counters.states > 0 || model.tla?.hasOnlyAssumptions === true,
     isComplete: counters.end === "exhausted" && counters.unexplored === 0,
     hasOverlap: search.verdicts.faults.some(({ fault }) => fault.isOverlap),
     assumed: cuttingConstraints(model, search),

@@ -72,7 +72,7 @@ export function faultResult<S>(
   found: readonly PathState<S>[],
 ): FaultResult {
   // No report has this trace, which would cost the evaluation many times over.
-  if (fault.isAtLimit && !engine.model.followsTlc)
+  if (fault.isAtLimit && !engine.model.tla?.followsTlc)
     return { fault, ...placeOfFault(engine, during, undefined), step: undefined, trace: traceOf(engine, []) };
   const path = during.kind === "step invariant" ? pathOfStep(engine, found, during.branch) : found;
   const last = path.at(-1);

@@ -73,6 +73,6 @@ async function simulateAndSeek(model: Outline, options: Options): Promise<Simula
     return isCut ? { ...listed, stopped: signal?.aborted ? "interrupted" : "time" } : listed;
   }
   const { stopped, earlierSamples, sampleSteps, ...kept } = listed;
-  const remarks = model.moduleRemarks ?? [];
+  const remarks = model.tla?.moduleRemarks ?? [];
   return withGapsOfRuns({ ...kept, ...hang, status: "fails", sample: undefined, remarks }, model);
 }

@@ -124,7 +124,7 @@ function wantedRun(compilation: FileCompilation<Outline>, flags: Flags): Run {
 }
 
 /** Paths do not count, nor does the number of partitions. */
-export function differenceOf(stored: Run, wanted: Run, { pluscal }: Pick<Outline, "pluscal">): string | undefined {
+export function differenceOf(stored: Run, wanted: Run, { tla }: Pick<Outline, "tla">): string | undefined {
   const differs = (of: (run: Run) => unknown): boolean => JSON.stringify(of(stored)) !== JSON.stringify(of(wanted));
   const texts = ({ spec }: Run) =>
     ("tla" in spec ? [spec.tla, spec.tla.config, ...spec.tla.modules] : [spec.steps, ...spec.steps.files]).map(
@@ -137,7 +137,7 @@ export function differenceOf(stored: Run, wanted: Run, { pluscal }: Pick<Outline
   if (differs(({ spec }) => "tla" in spec && spec.tla.data)) return "with other data files or variables";
   // Release 0.3.0 stored no choice, and took the translation in the file.
   const hasChoice = "tla" in stored.spec && stored.spec.tla.pluscal !== undefined;
-  if (!hasChoice && pluscal?.some(({ checked }) => checked === "algorithm")) return "that needs `--pluscal file`";
+  if (!hasChoice && tla?.pluscal?.some(({ checked }) => checked === "algorithm")) return "that needs `--pluscal file`";
   if (hasChoice && differs(({ spec }) => "tla" in spec && spec.tla.pluscal)) return "with another `--pluscal`";
   if (differs(({ claims }) => claims && [...new Set(claims)].sort())) return "for other claims";
   if (differs(({ reduce }) => reduce)) return "that differs in `--reduce`";

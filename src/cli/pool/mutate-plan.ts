@@ -59,12 +59,12 @@ function planSteps(source: Source, model: Model, options: PlanOptions): Plan | u
 }
 
 async function planTla(model: Outline, options: PlanOptions): Promise<Plan> {
-  if (model.dataError !== undefined) throw model.dataError;
+  if (model.tla?.dataError !== undefined) throw model.tla.dataError;
   const { claim: claims, allowRead, allowWrite, env } = options;
   const checksDeadlock = !model.isDeadlockAllowed;
   const { original, mutants, shared, hasAssertions } = (await loadTla()).mutantsOfTla(model, claims);
   const { input } = original;
-  const { postconditions = [] } = model;
+  const postconditions = model.tla?.postconditions ?? [];
   refuseUnknownClaims(model, claims?.filter((name) => !postconditions.includes(name)) ?? []);
   if (claims === undefined && model.claims.length + postconditions.length === 0 && !hasAssertions)
     throw noClaim(`the configuration of \`${input.name}\` names`);

@@ -108,9 +108,9 @@ export async function loadJob(flags: TlcFlags, out: Messages, prints: UserOutput
   // TLC takes a comma for a name.
   if (wrong !== undefined) return refuse(compilation, wrong.sign === "," ? 151 : 255, out);
   if (model === undefined) return refuse(compilation, statusOfRefusal(diagnostics), out);
-  if (model.dataError !== undefined) throw model.dataError;
+  if (model.tla?.dataError !== undefined) throw model.tla.dataError;
   for (const each of diagnostics) out.warning(describe([each], source).replace(/^warning /, ""));
-  for (const remark of model.moduleRemarks ?? []) out.note(codes.general, formatRemarkSentence(remark));
+  for (const remark of model.tla?.moduleRemarks ?? []) out.note(codes.general, formatRemarkSentence(remark));
   return { flags, out, prints, model, view: new TlcView(model), additions, inputs };
 }
 

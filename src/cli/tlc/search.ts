@@ -82,7 +82,7 @@ export async function runSearch(job: Job): Promise<number | undefined> {
   const status = last?.status ?? (isFalse ? 10 : printVerdict(job, result, failures.length > 0, isStopRequested));
   if (cut === undefined || isStopRequested) {
     writeDump(job, result);
-    if (actions !== undefined && !hasEndedAtStart && !model.hasOnlyAssumptions)
+    if (actions !== undefined && !hasEndedAtStart && !model.tla?.hasOnlyAssumptions)
       printCoverage(job, actions, { states: counts.initial, steps: initial });
   } else if (job.flags.dump !== undefined) out.caution(`${job.flags.dump.file} is not written.`);
   if (hasEndedAtStart && (last?.isPassable || last?.code === codes.initialProperty)) return status;

@@ -139,7 +139,7 @@ function replacementOf({ name, body }: Definition): readonly string[] {
 
 /** Comments out a property, and a predicate that is false at the start or is named like a condition. */
 function invariantsOf(model: Outline): readonly string[] {
-  if (model.language === undefined || model.hasOnlyAssumptions) return [];
+  if (model.language === undefined || model.tla?.hasOnlyAssumptions) return [];
   const engine = model.language.engine(model, []);
   const starts: unknown[] = [];
   engine.system.initial({ state: (state) => starts.push(state) < 20, fault: () => false });

@@ -13,7 +13,7 @@ export function emptyResult(model: Outline, names: readonly string[] = []): Proo
     file: model.source.name,
     remarks: [],
     ...(model.language && { language: "tla" }),
-    ...(model.pluscal && { pluscal: model.pluscal }),
+    ...(model.tla?.pluscal && { pluscal: model.tla.pluscal }),
     model: model.chosen?.name || undefined,
     constants: [],
     every: undefined,

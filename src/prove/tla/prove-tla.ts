@@ -258,10 +258,10 @@ function restate(found: ProofResult, { proof, selected, printed, search }: Task)
   return {
     spec: model.name,
     file: model.source.name,
-    remarks: model.moduleRemarks,
+    remarks: model.tla?.moduleRemarks,
     language: "tla",
     model: undefined,
-    pluscal: model.pluscal,
+    pluscal: model.tla?.pluscal,
     ...proof.scope(found),
     status: worstOf([...claims, errors]).status,
     claims,

@@ -79,7 +79,7 @@ export function listUnaccepted<R extends Pick<Remark, "code" | "claims" | "messa
 
 /** Returns the text in which `@accept` counts: the declaration of the model, or the configuration. */
 export function acceptingTextOf(model: Outline | undefined): string {
-  return model?.configText ?? (model?.chosen ? model.source.slice(model.chosen.span) : "");
+  return model?.tla?.configText ?? (model?.chosen ? model.source.slice(model.chosen.span) : "");
 }
 
 /** `P.wait` and `M!Send` are one name each. */

@@ -167,7 +167,8 @@ function conclude(
   search?: EndedSearch<State>,
   isAsymmetric?: boolean,
 ): CheckResult {
-  const { machine, fileFindings, pluscal } = model;
+  const { machine, fileFindings } = model;
+  const { pluscal } = model.tla;
   const { cut, dataFiles } = result;
   const { postconditions, possible, view } = machine.spec;
   // `everystep tlc` has the report and the rules of TLC.
@@ -187,7 +188,7 @@ function conclude(
   const notes = machine.spec.notes.map((note) => noteOn("definition reads old value", note));
   const findings = [...fileFindings, ...ofSearch, ...ofReduction];
   const concluded: CheckResult = {
-    ...replaceRemarks("finding", result, [...findings, ...samples, ...notes, ...model.moduleRemarks]),
+    ...replaceRemarks("finding", result, [...findings, ...samples, ...notes, ...model.tla.moduleRemarks]),
     status: faults.length > 0 ? "fails" : result.status,
     ...withoutUndecided(verdicts, result),
     ...ofPossible,

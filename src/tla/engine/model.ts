@@ -1,5 +1,5 @@
 import { defaultEntriesOf } from "../../base/default-config.js";
-import type { ClaimOutline, Outline } from "../../engine/outline.js";
+import type { ClaimOutline, Outline, TlaOutline } from "../../engine/outline.js";
 import { type Remark, remarkOn } from "../../engine/remark.js";
 import type { NamedValue } from "../../engine/result.js";
 import type { Spec, SpecInput } from "../core.js";
@@ -17,7 +17,7 @@ export interface TlaModel extends Outline {
   readonly constants: readonly NamedValue[];
   /** The findings about its files, which every check reports. */
   readonly fileFindings: readonly Remark[];
-  readonly moduleRemarks: readonly Remark[];
+  readonly tla: TlaOutline & { readonly moduleRemarks: readonly Remark[] };
   /** See `CompileTlaOptions`. */
   readonly listSiblings?: (() => readonly SpecInput["config"][]) | undefined;
 }
@@ -34,12 +34,7 @@ export function modelOf(
     spec,
     machine,
     fileFindings,
-    ...(spec.pluscal.length > 0 && { pluscal: spec.pluscal }),
     ...((spec.isCorrected || spec.hasOverrides) && { isCorrected: true }),
-    ...(spec.hasOverrides && { hasOverrides: true }),
-    ...(machine.options.staysInConstraints && { followsTlc: true }),
-    moduleRemarks: spec.moduleNotes.map(({ code, span, message }) => remarkOn(code, { claims: [], span, message })),
-    defaultConfig: defaultEntriesOf(spec.input.config),
     chosen: undefined,
     constants,
     claims: claims.map(({ kind, part, name, doc, span }): ClaimOutline => {
@@ -47,11 +42,19 @@ export function modelOf(
       const formula = definition?.kind === "definition" ? definition.body.span : span;
       return { kind, name, doc, span, predicate: part === "liveness" ? { span: formula } : undefined };
     }),
-    postconditions: spec.postconditions.map(({ name }) => name),
     constraints: behaviour === undefined ? [] : [...spec.constraints, ...spec.actionConstraints],
     sites: [],
     isDeadlockAllowed: behaviour === undefined || !checksDeadlock,
-    hasOnlyAssumptions: behaviour === undefined,
+    tla: {
+      configText: spec.input.config.text,
+      defaultConfig: defaultEntriesOf(spec.input.config),
+      postconditions: spec.postconditions.map(({ name }) => name),
+      hasOnlyAssumptions: behaviour === undefined,
+      pluscal: spec.pluscal.length > 0 ? spec.pluscal : undefined,
+      moduleRemarks: spec.moduleNotes.map(({ code, span, message }) => remarkOn(code, { claims: [], span, message })),
+      hasOverrides: spec.hasOverrides,
+      followsTlc: machine.options.staysInConstraints === true,
+    },
   };
 }
 

@@ -328,7 +328,7 @@ describe("memory", () => {
   ])("%s stops while it parses", (call, text) => {
     const host = { read: () => text, write: () => true, environment: () => ({}), reserve: reserveWithin(1) };
     const options = { name: "M.tla", config: { name: "M.cfg", text: "" }, host };
-    expect(compileTla(moduleOf(`ASSUME Len(${call}) > 0`), options).model?.dataError?.message).toContain(
+    expect(compileTla(moduleOf(`ASSUME Len(${call}) > 0`), options).model?.tla?.dataError?.message).toContain(
       "does not fit",
     );
   });

@@ -60,7 +60,7 @@ export function restateTable(table: ProofTable, task: TableTask): ProofTable {
     remarks: [],
     ...outcomeOf(rows, table, proof),
     activity,
-    pluscal: proof.model.pluscal,
+    pluscal: proof.model.tla?.pluscal,
     leftOut,
     room: table.room,
     columns,
