@@ -11,7 +11,8 @@ import type { CheckResult } from "./engine/result.js";
 import type { SimulationResult } from "./engine/simulation-result.js";
 import { type GraphOptions, type GraphResult, stateGraph as graphOf } from "./explore/state-graph.js";
 import { toListedCheck, withListedRemarks } from "./report/remarks/remarks.js";
-import { type Compilation, type CompileOptions, compile as compileText } from "./steps/compile.js";
+import type { Compilation, CompileOptions } from "./steps/compilation.js";
+import { compile as compileText } from "./steps/compile.js";
 
 /* The exported functions with options. An unknown option is a `TypeError`, and one without effect gets a warning. */
 

@@ -2,7 +2,7 @@
 
 import { Source, type Span } from "../../src/base/source.js";
 import type { WholeModel } from "../../src/base/whole-steps.js";
-import { isStepsModel } from "../../src/languages.js";
+import { isStepsModel } from "../../src/steps/model.js";
 import type { ClaimDeclaration, Spec, VarDeclaration } from "../../src/steps/syntax/ast.js";
 import { findWholeModel } from "../../src/steps/syntax/memory.js";
 import { parse } from "../../src/steps/syntax/parse.js";

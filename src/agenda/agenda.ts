@@ -1,17 +1,16 @@
 import { present } from "../base/present.js";
 import { type Clock, mustYield, startClock } from "../check/clock.js";
-import { staysInside } from "../check/hangs/rising-loops.js";
 import type { InternalOptions } from "../check/options.js";
 import { listRealFailures } from "../check/outcome/false-alarms.js";
 import type { Profile } from "../check/outcome/profile.js";
-import { shortestFailureIn } from "../check/outcome/trace.js";
+import { shortestFailureIn, staysInside } from "../check/outcome/trace.js";
 import type { PausedSearch } from "../check/running/pauses.js";
+import { languageOf } from "../engine/abi/language.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
-import { languageOf } from "../languages.js";
 import { fitsWithoutGarbage } from "../search/storage/garbage.js";
+import type { Account } from "./account.js";
 import { type Find, withFinder, withNewFailures, withoutPassed } from "./finds.js";
-import type { HuntAccount } from "./hunt-account.js";
 import { yieldingToWalks } from "./runs/yielding.js";
 import type { Facts, Row, Task, Turn } from "./task.js";
 import { Turns } from "./turns.js";
@@ -65,7 +64,7 @@ export class Agenda {
   constructor(
     readonly model: Outline,
     readonly given: InternalOptions,
-    readonly account?: HuntAccount,
+    readonly account?: Account,
   ) {
     const { onProvisional, onProfile } = given;
     this.clock = startClock(given);

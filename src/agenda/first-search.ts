@@ -1,8 +1,8 @@
 import { processorTime } from "../base/processor-time.js";
 import { BEFORE_GRAPH, type PausedSearch, Pauses, type Searching } from "../check/running/pauses.js";
+import { languageOf } from "../engine/abi/language.js";
 import { withRemarks } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
-import { languageOf } from "../languages.js";
 import type { Agenda } from "./agenda.js";
 import type { Task, Turn } from "./task.js";
 import { SHORT, WEIGHTS, workOf } from "./work.js";

@@ -1,9 +1,9 @@
 import { HangSearch, hangClaims } from "../check/hangs/hang-search.js";
 import { selectClaims } from "../check/select-claims.js";
 import { simulatedClaims } from "../check/simulation/simulate.js";
+import { languageOf } from "../engine/abi/language.js";
 import { mix } from "../engine/draws.js";
 import { pacer } from "../engine/time-slices.js";
-import { languageOf } from "../languages.js";
 import type { Agenda } from "./agenda.js";
 import type { Task, Turn } from "./task.js";
 import { COSTS } from "./work.js";

@@ -1,15 +1,15 @@
 import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
+import { languageOf } from "../engine/abi/language.js";
 import type { Datum } from "../engine/datum.js";
 import type { Engine } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult, Trace } from "../engine/result.js";
 import { ActionCounts, type HuntedAction, type Obstacle } from "../engine/search-counters.js";
 import { type Transition, writtenTransitions } from "../engine/transition-system.js";
-import { languageOf } from "../languages.js";
 import { FEATURES } from "../search/rarity/rating.js";
-import type { RoundListener } from "../search/rarity/round.js";
 import type { Simulation } from "../search/walk/simulation.js";
+import type { Account } from "./account.js";
 
 /*
  * Counts what the random runs and the search by rarity do in a hunt. For example, it says that `Commit` was never taken
@@ -19,7 +19,7 @@ import type { Simulation } from "../search/walk/simulation.js";
 /** It keeps up to this many states, evenly spaced, and looks at about this many of their blocked branches. */
 const SAMPLE = { states: 64, branches: 20_000 };
 
-export class HuntAccount implements RoundListener {
+export class HuntAccount implements Account {
   readonly #transitions: readonly Transition[];
   readonly #counts: ActionCounts;
   #steps = 0;
@@ -62,7 +62,6 @@ export class HuntAccount implements RoundListener {
     this.#lastNewSituation = this.#steps;
   }
 
-  /** May keep a state. `model` can have a monitor, and has the same transitions. */
   offer(model: Outline, decode: () => readonly Datum[]): void {
     if (this.#offers++ % this.#stride > 0 || this.#isAllTaken) return;
     this.#isAllTaken = this.#transitions.every((_, at) => this.#counts.of(at).steps > 0);

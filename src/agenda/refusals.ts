@@ -2,8 +2,8 @@ import { type Bounds, INVALID_BOUNDS } from "../base/bounds.js";
 import { CallError, callError } from "../base/call-error.js";
 import { joinList } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
+import { languageOf } from "../engine/abi/language.js";
 import type { Outline } from "../engine/outline.js";
-import { languageOf } from "../languages.js";
 
 /* What a check refuses before its first search, because no search could give it a verdict. */
 

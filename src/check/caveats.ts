@@ -1,8 +1,8 @@
 import { withinStack } from "../base/limits.js";
+import { engineFactoryOf, languageOf } from "../engine/abi/language.js";
 import type { Outline } from "../engine/outline.js";
 import type { Doubt, Question, QuestionContext } from "../engine/remarks/doubt.js";
 import type { CheckResult } from "../engine/result.js";
-import { engineFactoryOf, languageOf } from "../languages.js";
 import { checkClaims } from "./check-claims.js";
 import { type Clock, startClock } from "./clock.js";
 import { isCutByCaller } from "./further/search-beside.js";

@@ -1,7 +1,7 @@
+import { engineFactoryOf, languageOf } from "../engine/abi/language.js";
 import { asUnsupported } from "../engine/abi/unsupported.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
-import { engineFactoryOf, languageOf } from "../languages.js";
 import { withSwitches } from "./choose-engine.js";
 import { conclude, decide } from "./conclude.js";
 import type { InternalOptions } from "./options.js";

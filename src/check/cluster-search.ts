@@ -1,12 +1,12 @@
 import { present } from "../base/present.js";
 import type { CompiledModel } from "../engine/abi/abi.js";
+import { languageOf } from "../engine/abi/language.js";
 import { asUnsupported } from "../engine/abi/unsupported.js";
 import type { Counters, Engine } from "../engine/engine.js";
 import { choiceOf, type RepresentativeChoice } from "../engine/language/representative-choice.js";
 import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
 import { SearchCounters } from "../engine/search-counters.js";
-import { languageOf } from "../languages.js";
 import { keyOf } from "../search/cluster/events.js";
 import { Expander } from "../search/cluster/expander.js";
 import type { ClusterEvent, Manifest, Place, SearchFiles } from "../search/cluster/files.js";

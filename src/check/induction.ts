@@ -1,11 +1,11 @@
 import { present } from "../base/present.js";
+import { languageOf } from "../engine/abi/language.js";
 import { asUnsupported } from "../engine/abi/unsupported.js";
 import type { Engine } from "../engine/engine.js";
 import type { FaultResult, InductionResult } from "../engine/result.js";
 import type { Induction, InductionCounterexample } from "../engine/temporal.js";
 import { inTimeSlices } from "../engine/time-slices.js";
 import type { Fault } from "../engine/transition-system.js";
-import { languageOf } from "../languages.js";
 import { CompiledInduction } from "../search/induction/compiled-induction.js";
 import { locationOf } from "../search/verdicts.js";
 import { Random } from "../search/walk/random-walk.js";

@@ -1,7 +1,7 @@
 import { requireWholeSteps } from "../base/whole-steps.js";
+import { languageOf } from "../engine/abi/language.js";
 import type { Engine, EngineFactory } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
-import { languageOf } from "../languages.js";
 import { type Clock, startClock } from "./clock.js";
 import { MemoryWatch } from "./memory-watch.js";
 import type { InternalOptions } from "./options.js";

@@ -1,7 +1,7 @@
 import type { Span } from "../base/source.js";
+import type { LoweredModel, Lowering, LoweringLimits } from "../engine/abi/lowering.js";
 import type { Unsupported } from "../engine/abi/unsupported.js";
 import type { Engine } from "../engine/engine.js";
-import type { LoweredModel, Lowering, LoweringLimits } from "../engine/language.js";
 import type { EngineUsed } from "../engine/result.js";
 import type { BreadthOptions } from "../search/breadth-first.js";
 import type { Checkpoint, Snapshot, SymmetryNote } from "../search/packed/checkpoint.js";

@@ -3,8 +3,6 @@ import type { ClaimKind } from "../base/claims.js";
 import type { Outline } from "../engine/outline.js";
 import { claimOf } from "./outcome/claim-outcome.js";
 
-export { graphClaims } from "./temporal/graph-claims.js";
-
 const SEARCHED: ReadonlySet<ClaimKind> = new Set(["invariant", "inductive invariant", "reachable", "step invariant"]);
 
 /**

@@ -12,13 +12,13 @@ import { type OtherModel, withoutTakenElsewhere } from "../check/further/taken-e
 import type { InternalOptions } from "../check/options.js";
 import { isCutByMachine } from "../check/outcome/unfinished.js";
 import { acceptsAnyTrace, compareModel, hasSurprise, isOpenByGaps } from "../check/test-answer.js";
+import { languageOf } from "../engine/abi/language.js";
 import { allExcluded, type Combination, listAssignments } from "../engine/language/combinations.js";
 import { MEMORY } from "../engine/memory/buffers.js";
 import type { Outline } from "../engine/outline.js";
 import { hasRemark } from "../engine/remark.js";
 import { gapsOf } from "../engine/remarks/gap.js";
 import { type CheckResult, listSelected } from "../engine/result.js";
-import { isStepsModel, languageOf } from "../languages.js";
 import { checkWithin } from "../node/check-within.js";
 import { describeExclusion, type FileCompilation, inputsOf, type SpecOptions } from "../node/compile-file.js";
 import { CANNOT_WRITE, CallError, cannotWrite } from "../node/errors.js";
@@ -62,6 +62,7 @@ import {
   type TestOutcome,
 } from "../report/test-results.js";
 import { formatUndecided } from "../report/verdict/undecided.js";
+import { isStepsModel } from "../steps/model.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import type { Shard } from "./option-values.js";
 import { longTestPrinter, showPhase } from "./progress.js";

@@ -1,9 +1,9 @@
 import { formatBounds, isByEvents } from "../base/bounds.js";
 import { CallError } from "../base/call-error.js";
 import { present } from "../base/present.js";
+import { languageOf } from "../engine/abi/language.js";
 import type { Calls } from "../engine/calls.js";
 import type { Engine } from "../engine/engine.js";
-import { languageOf } from "../languages.js";
 import { isInConstraints } from "../search/traversal.js";
 import { Graph, type GraphOptions } from "./graph.js";
 

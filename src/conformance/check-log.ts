@@ -1,7 +1,7 @@
 import { present } from "../base/present.js";
+import { languageOf } from "../engine/abi/language.js";
 import type { CallBranch, WantedCall } from "../engine/calls.js";
 import type { Outline } from "../engine/outline.js";
-import { languageOf } from "../languages.js";
 import { formatBlocked } from "../report/blocked-steps.js";
 import { groupDigits, joinBlocks, pluralize } from "../report/phrases.js";
 import { sanitize, truncate } from "../report/printable-text.js";

@@ -1,7 +1,7 @@
 import { quoteForShell } from "../base/advised-command.js";
 import { present } from "../base/present.js";
+import { languageOf } from "../engine/abi/language.js";
 import type { Outline } from "../engine/outline.js";
-import { languageOf } from "../languages.js";
 import { groupDigits, joinBlocks } from "../report/phrases.js";
 import { sanitize, truncate } from "../report/printable-text.js";
 import { graphOf } from "./bounds.js";

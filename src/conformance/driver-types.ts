@@ -1,10 +1,10 @@
 import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
+import { languageOf } from "../engine/abi/language.js";
 import type { Calls, Parameter, Signature } from "../engine/calls.js";
 import type { Outline } from "../engine/outline.js";
 import { isInternal } from "../engine/scopes.js";
 import type { Type } from "../engine/types.js";
-import { languageOf } from "../languages.js";
 import { writeOutput } from "../node/files.js";
 import { refuseOutput } from "../node/outputs.js";
 import { groupBy } from "../report/plain-data.js";

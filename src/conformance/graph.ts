@@ -1,11 +1,11 @@
 import { cached } from "../base/cached.js";
 import { limits } from "../base/limits.js";
 import { present } from "../base/present.js";
+import { languageOf } from "../engine/abi/language.js";
 import type { Call, Calls } from "../engine/calls.js";
 import { type Datum, partsOf } from "../engine/datum.js";
 import type { Engine } from "../engine/engine.js";
 import type { NamedValue, Trace, TraceStep } from "../engine/result.js";
-import { languageOf } from "../languages.js";
 import { groupBy } from "../report/plain-data.js";
 import { formatArguments, inLanguage } from "../report/values.js";
 import { isInConstraints } from "../search/traversal.js";

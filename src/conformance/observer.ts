@@ -41,7 +41,7 @@ export class Observer {
     readonly engine: Engine<unknown>,
     readonly calls: Calls<unknown>,
   ) {
-    this.#isTyped = notationOf(engine.model.language?.name).isTyped;
+    this.#isTyped = notationOf(engine.model.language.name).isTyped;
     this.#arguments = new Map(
       calls.signatures.flat().map((each) => [each.name, [...each.parameters, ...each.choices]]),
     );

@@ -1,8 +1,8 @@
 import { fileURLToPath } from "node:url";
 import { requireWholeSteps } from "../base/whole-steps.js";
 import { decide } from "../check/decide/decide.js";
+import { languageOf } from "../engine/abi/language.js";
 import type { Outline } from "../engine/outline.js";
-import { languageOf } from "../languages.js";
 import { CHECK_RULES, COUNT, type Rule, refuseInvalid, SPEC_RULES, SpecError } from "../node/check-file.js";
 import { compileAnyFile, type SpecOptions } from "../node/compile-file.js";
 import { isIdleVariable } from "../node/data-variables.js";

@@ -38,3 +38,8 @@ export function partsOf(datum: Exclude<Extract<Datum, object>, { string: string 
   if ("function" in datum) return datum.function.map(([, value]) => value);
   return "set" in datum ? datum.set : "seq" in datum ? datum.seq : datum.tuple;
 }
+
+/** True if two data, or two lists of them, are equal. */
+export function isSame(one: unknown, other: unknown): boolean {
+  return JSON.stringify(one) === JSON.stringify(other);
+}

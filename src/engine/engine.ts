@@ -6,7 +6,7 @@ import type { FullMailbox } from "./assumed.js";
 import type { Calls } from "./calls.js";
 import type { Datum } from "./datum.js";
 import type { RepresentativeChoice } from "./language/representative-choice.js";
-import type { Language } from "./language.js";
+import type { LanguageCore } from "./language.js";
 import type { Slowdown } from "./note.js";
 import type { Outline } from "./outline.js";
 import type { Permutation } from "./permutations.js";
@@ -196,7 +196,7 @@ export interface Counters {
 }
 
 /** `claims`: indices into `Outline.claims` of the claims about single states and steps to evaluate. */
-export type EngineFactory<S> = Language<Outline, S>["engine"];
+export type EngineFactory<S> = LanguageCore<Outline, S>["engine"];
 
 /** A construct that compiled code does not run. */
 export type Refused = Pick<Unsupported, "construct" | "span">;

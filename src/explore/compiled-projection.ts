@@ -1,12 +1,12 @@
 import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import { CompiledSearch } from "../check/compiled-search.js";
+import { engineFactoryOf, languageOf } from "../engine/abi/language.js";
 import { Unsupported } from "../engine/abi/unsupported.js";
 import type { Outline } from "../engine/outline.js";
 import type { TraceStep } from "../engine/result.js";
 import type { ViewChange } from "../engine/temporal.js";
 import { inTimeSlices } from "../engine/time-slices.js";
-import { engineFactoryOf, languageOf } from "../languages.js";
 import { isInConstraints } from "../search/traversal.js";
 import { storedEngineOf } from "./engine-of.js";
 import { GraphBuilder, stepName } from "./graph-builder.js";

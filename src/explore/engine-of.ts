@@ -1,9 +1,9 @@
 import { cached } from "../base/cached.js";
+import { engineFactoryOf } from "../engine/abi/language.js";
 import type { Engine } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
 import type { TraceState, TraceStep, Wait } from "../engine/result.js";
 import type { Transition } from "../engine/transition-system.js";
-import { engineFactoryOf } from "../languages.js";
 
 const engines = new WeakMap<Outline, Engine<unknown>>();
 

@@ -1,8 +1,8 @@
 import type { Diagnostic } from "../base/diagnostic.js";
+import { languageOf } from "../engine/abi/language.js";
 import type { Datum } from "../engine/datum.js";
 import type { Query } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
-import { languageOf } from "../languages.js";
 import { formatOneLine } from "../report/explain-violation.js";
 import { groupBy, hasForm } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";

@@ -1,8 +1,8 @@
 import { present } from "../base/present.js";
+import { languageOf } from "../engine/abi/language.js";
 import { asLabelStep } from "../engine/label-step.js";
 import { inTimeSlices } from "../engine/time-slices.js";
 import { hasStep } from "../engine/transition-system.js";
-import { languageOf } from "../languages.js";
 import { formatChoices, formatHiddenAccesses, formatStep } from "../report/step.js";
 import { inLanguage } from "../report/values.js";
 import { Traversal } from "../search/traversal.js";

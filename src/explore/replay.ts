@@ -1,8 +1,8 @@
 import { present } from "../base/present.js";
 import { unlessThrown } from "../base/unless-thrown.js";
+import { languageOf } from "../engine/abi/language.js";
 import type { Outline } from "../engine/outline.js";
 import type { Loop, Trace, TraceState, TraceStep } from "../engine/result.js";
-import { languageOf } from "../languages.js";
 import { groupDigits } from "../report/phrases.js";
 import { isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";

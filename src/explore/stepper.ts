@@ -5,6 +5,7 @@ import { present } from "../base/present.js";
 import type { Span } from "../base/source.js";
 import { headOf } from "../check/build-result.js";
 import { forbiddenDeadlock, initialStates } from "../check/point-of-no-return.js";
+import { languageOf } from "../engine/abi/language.js";
 import type { Datum } from "../engine/datum.js";
 import type { Branch, Engine } from "../engine/engine.js";
 import { asLabelStep } from "../engine/label-step.js";
@@ -22,7 +23,6 @@ import type {
 import type { CompiledRun, DeclaredRun, MisfitReason } from "../engine/runs/run.js";
 import { runSliced, type Signal } from "../engine/time-slices.js";
 import type { Fault, Truth } from "../engine/transition-system.js";
-import { languageOf } from "../languages.js";
 import { formatBlocked } from "../report/blocked-steps.js";
 import { isSameDatum } from "../report/plain-data.js";
 import { sanitize } from "../report/printable-text.js";
@@ -225,7 +225,7 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
   async follow(run: Parameters<Stepper["follow"]>[0], options: RunOptions = {}): Promise<Followed> {
     const wanted = typeof run === "string" ? this.runs.find(({ name }) => name === run) : run;
     if (wanted === undefined) throw new RangeError(`this model of ${this.model.name} has no run named ${run}`);
-    const compiled = languageOf(this.model).runs?.compile(this.#engine.model, wanted);
+    const compiled = languageOf(this.#engine.model).runs?.compile(this.#engine.model, wanted);
     if (compiled === undefined) throw new RangeError("only a `.steps` spec has runs");
     if ("diagnostics" in compiled) return { kind: "invalid", diagnostics: compiled.diagnostics };
     const from = typeof run === "string" || run.from === undefined ? undefined : this.#stateOf(run.from);

@@ -14,7 +14,7 @@ import { describeChanges } from "../report/state-changes.js";
 import { formatMessageLines, formatStep } from "../report/step.js";
 import { plain } from "../report/style.js";
 import { formatBrief } from "../report/values.js";
-import type { Compilation } from "../steps/compile.js";
+import type { Compilation } from "../steps/compilation.js";
 import type { Model } from "../steps/model.js";
 import { withoutLineNumber } from "./hint-text.js";
 import type { Hint, Lab } from "./lab.js";

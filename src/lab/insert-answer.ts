@@ -1,7 +1,8 @@
 import { closureOf } from "../base/closure.js";
 import { type Diagnostic, inExcerpt, isError } from "../base/diagnostic.js";
 import { isInside, isOverlapping, Source, type Span } from "../base/source.js";
-import { type Compilation, type Compiler, createTreeCompiler } from "../steps/compile.js";
+import type { Compilation, Compiler } from "../steps/compilation.js";
+import { createTreeCompiler } from "../steps/compile.js";
 import { ENABLED_OUTSIDE } from "../steps/errors/claims.js";
 import { UNKNOWN_NAME } from "../steps/errors/names.js";
 import { resolveNames } from "../steps/names/resolve-names.js";

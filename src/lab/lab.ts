@@ -1,7 +1,7 @@
 import type { Diagnostic } from "../base/diagnostic.js";
 import type { Source } from "../base/source.js";
 import type { CheckResult } from "../engine/result.js";
-import type { CompileOptions } from "../steps/compile.js";
+import type { CompileOptions } from "../steps/compilation.js";
 import type { ResolvedSpec } from "../steps/names/symbols.js";
 import type { Declaration, Expr, MacroDeclaration, ModelDeclaration, Name, Spec } from "../steps/syntax/ast.js";
 

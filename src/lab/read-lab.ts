@@ -1,7 +1,8 @@
 import { type Diagnostic, inTextOrder, isError } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
 import { isInside, Source } from "../base/source.js";
-import { type CompileOptions, compile, createTreeCompiler } from "../steps/compile.js";
+import type { CompileOptions } from "../steps/compilation.js";
+import { compile, createTreeCompiler } from "../steps/compile.js";
 import { resolveNames } from "../steps/names/resolve-names.js";
 import type { Declaration, Spec } from "../steps/syntax/ast.js";
 import { parse } from "../steps/syntax/parse.js";

@@ -1,5 +1,5 @@
 import { characterAt, type Source, type Span } from "../base/source.js";
-import type { CompileOptions } from "../steps/compile.js";
+import type { CompileOptions } from "../steps/compilation.js";
 import { resolveNames } from "../steps/names/resolve-names.js";
 import { type Call, isAssignable, varArgumentsOf } from "../steps/names/symbols.js";
 import type * as ast from "../steps/syntax/ast.js";

@@ -1,25 +1,17 @@
 import { present } from "../base/present.js";
-import type { Source, Span } from "../base/source.js";
+import type { Span } from "../base/source.js";
 import type { Datum } from "../engine/datum.js";
 import type { Refused } from "../engine/language/combinations.js";
 import { evaluateConstants } from "../typed/interpreter/semantics/abstract-program.js";
 import { toDatum } from "../typed/values/datum.js";
-import { lowerAlone } from "./lower/lower-to-ir.js";
+import { lowerAlone, type TypedChoice } from "./lower/lower-to-ir.js";
 import type * as ast from "./syntax/ast.js";
 import { declarationsOf } from "./syntax/visit.js";
-import type { TypedSpec } from "./typing/typed-spec.js";
 
 /*
  * Evaluates the set of `with N in 0..4`, and the assumptions. Each is lowered alone, because the rest of the spec may
  * have errors with these constants: with N = 0, `assume N > 0` is false, and `var turn: 1..N` has no value.
  */
-
-/** A spec without errors of names or types, and one of its models with all that it inherits. */
-export interface TypedChoice {
-  readonly typed: TypedSpec;
-  readonly model: ast.ModelDeclaration | undefined;
-  readonly source: Source;
-}
 
 /** See `EvaluateSet`. */
 export function evaluateSet(name: string, open: readonly string[], choice: TypedChoice) {
@@ -36,10 +28,10 @@ export function locateFalseAssumption(choice: TypedChoice): Span | undefined {
 
 function evaluateAlone(
   expr: ast.Expr,
-  { typed, model, source }: TypedChoice,
+  choice: TypedChoice,
   open: readonly string[] = [],
 ): { readonly value: Datum } | Refused | undefined {
-  const { model: part, diagnostics } = lowerAlone(expr, typed, model, source, evaluateConstants);
+  const { model: part, diagnostics } = lowerAlone(expr, choice, evaluateConstants);
   if (part === undefined) return { diagnostics };
   if (part.constants.some(({ name }) => open.includes(name))) return undefined;
   const values = evaluateConstants(part);

@@ -15,7 +15,7 @@ interface Place {
 }
 
 /** Members that do not change the meaning of a model. */
-const IGNORED = ["span", "source", "tree", "chosen", "inTypes", "isDense", "allReceivers"];
+const IGNORED = ["span", "source", "language", "tree", "chosen", "inTypes", "isDense", "allReceivers"];
 
 /**
  * Compares models for proofs that were compiled with different values of the same symbolic constants. They may differ

@@ -6,15 +6,15 @@ import { type Expr, typeName } from "../typed/ir/ir.js";
 import { notACondition } from "./errors/types.js";
 import type { EvaluateConstants } from "./lower/interpreted-bounds.js";
 import { lowerToIr } from "./lower/lower-to-ir.js";
-import { withMemory } from "./memory/memory.js";
 import type { Model } from "./model.js";
 import { resolveNames } from "./names/resolve-names.js";
 import type { Resolution } from "./names/symbols.js";
 import { symmetricParametersOf, withSymmetricValues } from "./runs/symmetric-values.js";
+import { requireStage } from "./stages.js";
 import type * as ast from "./syntax/ast.js";
 import { parseExpression } from "./syntax/parse.js";
 import { allExpressions, declarationsOf, definedOnly } from "./syntax/visit.js";
-import { withTime } from "./time/time.js";
+import { hasNow } from "./time/lower.js";
 import { inferTypes } from "./typing/infer-types.js";
 
 /*
@@ -94,12 +94,17 @@ export function compileExpressions(
   const resolved = resolveWithShows({ ...spec, declarations, original: spec.original ?? own }, queries, resolve);
   const typed = inferTypes(resolved.resolved);
   const found = [...resolved.diagnostics, ...typed.diagnostics].filter(isError);
-  const lowered = found.length > 0 ? undefined : lowerToIr(typed.typed, bare, source, evaluate, model.proof?.every);
+  const lowered =
+    found.length > 0
+      ? undefined
+      : lowerToIr({ language: model.language, typed: typed.typed, model: bare, source }, evaluate, model.proof?.every);
   if (lowered?.model === undefined) {
     const all = [...found, ...(lowered?.diagnostics ?? [])];
     return { model: undefined, expressions: [], diagnostics: all.map((each) => inQuery(each, source)) };
   }
-  const timed = withTime(lowered.model, { searched: model, count: values.length });
+  const timed = hasNow(lowered.model)
+    ? requireStage(model, "time").rewrite(lowered.model, { searched: model, count: values.length })
+    : { model: lowered.model, diagnostics: [] };
   if (timed.model === undefined)
     return { model: undefined, expressions: [], diagnostics: timed.diagnostics.map((each) => inQuery(each, source)) };
   const { shows } = timed.model;
@@ -115,7 +120,10 @@ export function compileExpressions(
   const proof = lowered.model.proof && { proof: { ...model.proof, ...lowered.model.proof } };
   const copy = { ...timed.model, ...proof, claims, constraints, chosen: model.chosen };
   if (model.memory === undefined) return { model: copy, expressions, diagnostics: [] };
-  const split = withMemory(copy, { ...model.memory.settings, flushed: lowered.memory?.flushed });
+  const split = requireStage(model, "memory").rewrite(copy, {
+    ...model.memory.settings,
+    flushed: lowered.memory?.flushed,
+  });
   const refusals = split.diagnostics.filter(isError).map((each) => inQuery(each, source));
   return { model: split.model, expressions: split.model ? expressions : [], diagnostics: refusals };
 }

@@ -1,7 +1,7 @@
 import { present } from "../base/present.js";
 import { isInside, type Span } from "../base/source.js";
 import { hasArm } from "../engine/arms.js";
-import type { Engine, Symmetry } from "../engine/engine.js";
+import type { Engine } from "../engine/engine.js";
 import type { TraceVariable } from "../engine/result.js";
 import { callsOf } from "../typed/interpreter/calls.js";
 import { blockedAtStart, blockedIn } from "../typed/interpreter/explain/deadlock.js";
@@ -9,27 +9,16 @@ import { explainPredicate } from "../typed/interpreter/explain/predicate.js";
 import { linesOf } from "../typed/interpreter/explain/shows.js";
 import { describeBranch, describeBranches } from "../typed/interpreter/explain/step.js";
 import { stepCodeOf } from "../typed/interpreter/explain/step-code.js";
-import { abstractProgramOf } from "../typed/interpreter/semantics/abstract-program.js";
-import { permuteState, representative, toRepresentative } from "../typed/interpreter/semantics/canonicalize.js";
 import { decodeState } from "../typed/interpreter/semantics/decode-state.js";
 import type { State } from "../typed/interpreter/semantics/frame.js";
 import { Interpreter } from "../typed/interpreter/semantics/interpreter.js";
 import { programOf } from "../typed/interpreter/semantics/program.js";
 import { InterpretedSemantics } from "../typed/interpreter/temporal/semantics.js";
 import { AccessWalk } from "../typed/ir/analysis/accesses.js";
-import type { Type, Variable } from "../typed/ir/ir.js";
+import type { Variable } from "../typed/ir/ir.js";
 import { listFullMailboxes } from "../typed/program/full-mailboxes.js";
 import type { Program } from "../typed/program/program.js";
-import { eagerModel } from "../typed/symmetry/eager-evaluation.js";
-import { countPermutations, hasOldMailboxMarks, stateSymmetryOf } from "../typed/symmetry/orbits.js";
-import {
-  isReducedInFirstRelease,
-  obstacleInAbstract,
-  obstacleTo,
-  orderDependentSites,
-} from "../typed/symmetry/order-dependence.js";
 import { toDatum } from "../typed/values/datum.js";
-import { symmetricIn } from "../typed/values/permute.js";
 import { wordsOf } from "../typed/values/words.js";
 import { mayReadOwnFrames } from "./crashes/own-frames.js";
 import { executedSpans } from "./executed-spans.js";
@@ -39,9 +28,8 @@ import { listingAt } from "./listing.js";
 import type { Model } from "./model.js";
 import { asWritten, routineAt, withTree } from "./model.js";
 import { QueryCompiler } from "./queries.js";
+import { requireStage } from "./stages.js";
 import { localsOf } from "./syntax/visit.js";
-import { withClock } from "./time/real-now.js";
-import { withRealNow } from "./time/time.js";
 
 /** The engine of a `.steps` model. */
 export interface InterpretedEngine extends Engine<State> {
@@ -58,6 +46,7 @@ export function interpret(model: Model, claims: readonly number[]): InterpretedE
 
 export function engineOf(program: Program, claims: readonly number[]): InterpretedEngine {
   const model = withTree(program.model);
+  const { stages } = model.language;
   const kinds = (...among: readonly string[]): readonly number[] =>
     claims.filter((claim) => among.includes(present(model.claims[claim]).kind));
   const invariants = kinds("invariant", "inductive invariant");
@@ -93,7 +82,7 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     blocked: (state) => blockedIn(system.frame(state), undefined, undefined, system.draws),
     whyNoInitialState: () => blockedAtStart(program),
     temporal: () => new InterpretedSemantics(system, engineOf),
-    symmetry: (selected = claims, choice) => symmetryOf(program, selected, choice?.labellingLimit),
+    symmetry: (selected = claims, choice) => stages.symmetry?.symmetryOf(program, selected, choice?.labellingLimit),
     counters: { tried: system.tried, arms: system.arms, ...system.siteCounters },
     mayCap: () => asWritten(model).constraints.length > 0 && !readsConstrained(asWritten(model)),
     gaps: (taken) => [
@@ -105,6 +94,7 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     formerIdentity: () => formerIdentityOf(program),
   };
   if (model.time === undefined || model.time.isReal) return engine;
+  const { withClock, withRealNow } = requireStage(model, "time");
   return withClock(engine, (mayIdle) => interpret(withRealNow(model, mayIdle), claims));
 }
 
@@ -141,34 +131,6 @@ function formerIdentityOf(program: Program) {
   if (!readsLostFrames) return undefined;
   const mayDiffer = claims.some(({ refinement }) => refinement?.abstract.readsLostFrames) || mayReadOwnFrames(program);
   return { identity: identityOf(program, false), hasSameStates: !mayDiffer };
-}
-
-function symmetryOf(program: Program, claims: readonly number[], labellingLimit?: number): Symmetry<State> | undefined {
-  const symmetry = stateSymmetryOf(program, labellingLimit);
-  if (symmetry === undefined) return undefined;
-  const { types } = symmetry;
-  const hasSymmetricValues = (type: Type): boolean => types.some(({ name }) => symmetricIn(type).has(name));
-  const hasFairness = claims.some((claim) => ["property", "refines"].includes(program.model.claims[claim]?.kind ?? ""));
-  const evaluated = { program, claims, hasFairness, hasSymmetricValues };
-  const model = eagerModel(evaluated);
-  const inAbstractSpecs = claims.flatMap((index) => {
-    const claim = present(program.model.claims[index]);
-    const abstract = claim.refinement && abstractProgramOf(claim.refinement, program);
-    return (abstract && obstacleInAbstract(symmetry, claim, abstract, evaluated)) ?? [];
-  });
-  return {
-    types,
-    permutations: countPermutations(symmetry),
-    labellingLimit: symmetry.labellingLimit,
-    obstacle: obstacleTo(symmetry, evaluated) ?? inAbstractSpecs[0],
-    eager: model && engineOf({ ...program, model }, claims),
-    hasOtherRepresentativesInFirstRelease: () => hasOldMailboxMarks(program),
-    isReducedInFirstRelease: () => isReducedInFirstRelease(symmetry, evaluated),
-    orderDependentSites: orderDependentSites(program.model),
-    representative: (state) => representative(state, symmetry, program),
-    toRepresentative: (state) => toRepresentative(state, symmetry, program),
-    permute: (state, by) => permuteState(state, by, symmetry.slots, program),
-  };
 }
 
 function traceVariable(declared: Variable, model: Model): TraceVariable {

@@ -2,7 +2,7 @@ import { present } from "../base/present.js";
 import { isInside, type Span } from "../base/source.js";
 import type { TraceStep } from "../engine/result.js";
 import type { Block, CallEvent, Executed, Statement } from "../typed/ir/ir.js";
-import { isAmong } from "./memory/accesses.js";
+import { isAmong } from "./memory/settings.js";
 import { type Model, routineAt } from "./model.js";
 import type * as ast from "./syntax/ast.js";
 import { isJump } from "./syntax/statement-kinds.js";

@@ -1,4 +1,5 @@
 import type { CallError } from "../base/call-error.js";
+import type { Language } from "../engine/abi/language.js";
 import type { ClaimOutline, Outline } from "../engine/outline.js";
 import type { Named, Spec } from "./core.js";
 
@@ -9,18 +10,19 @@ export function unreadModel(spec: Spec, dataError: CallError): Outline {
   };
   const claimsOf = (kind: ClaimOutline["kind"], named: readonly Named[]): ClaimOutline[] =>
     named.map(({ name, doc, span }) => ({ kind, name, doc, span, predicate: undefined }));
+  const language: Language = {
+    name: "tla",
+    engine: refuse,
+    compile: refuse,
+    reduce: () => undefined,
+    doubts: [],
+    instance: () => ({ given: {} }),
+    unbounded: () => [],
+    comparisons: () => [],
+    stepTerms: refuse,
+  };
   return {
-    language: {
-      name: "tla",
-      engine: refuse,
-      compile: refuse,
-      reduce: () => undefined,
-      doubts: [],
-      instance: () => ({ given: {} }),
-      unbounded: () => [],
-      comparisons: () => [],
-      stepTerms: refuse,
-    },
+    language,
     tla: { dataError },
     name: spec.name,
     source: spec.source,

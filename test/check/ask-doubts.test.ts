@@ -14,7 +14,10 @@ action Up { x := (x + 1) mod 4 }
 action Never { when x > 3  x := 0 }
 invariant Low: x <= ${limit}`);
 
-const withDoubts = (...doubts: Doubt[]): Outline => ({ ...counter(3), language: { ...steps, doubts } });
+const withDoubts = (...doubts: Doubt[]): Outline => {
+  const language = { ...steps, doubts };
+  return { ...counter(3), language };
+};
 
 it("without doubts, a check has the same verdicts and no remark", async () => {
   const [usual, bare] = [await check(counter(3)), await check(withDoubts())];

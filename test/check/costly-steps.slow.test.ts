@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { languageOf } from "../../src/engine/abi/language.js";
 import type { EngineFactory } from "../../src/engine/engine.js";
 import { check, createStepper, simulate } from "../../src/index.js";
-import { languageOf } from "../../src/languages.js";
 import { checkWith } from "../support/check-with.js";
 import { modelOf } from "../support/spec.js";
 
@@ -55,7 +55,7 @@ test("the violated claims are known before any step is described", async () => {
   const model = modelOf("spec T var n: 0..1 = 0  action A { when n == 0  n := 1 }  invariant I: n == 0");
   const events: string[] = [];
   const make: EngineFactory<unknown> = (own, claims) => {
-    const engine = languageOf(model).engine(own, claims);
+    const engine = languageOf(own).engine(own, claims);
     const { describeStep } = engine;
     return Object.assign(engine, {
       describeStep: (state: unknown, branch: number) => events.push("step") && describeStep.call(engine, state, branch),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { type Driver, testProgram } from "../../src/conformance/index.js";
+import { languageOf } from "../../src/engine/abi/language.js";
 import type { Outline } from "../../src/engine/outline.js";
-import { languageOf } from "../../src/languages.js";
 import { initialOf } from "../support/spec.js";
 import { check, failureOf, moduleOf, verdict } from "./support.js";
 

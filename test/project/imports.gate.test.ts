@@ -117,12 +117,11 @@ describe("by any chain of imports", () => {
   /** The compiler, and all searches that run its code. `search/storage/` also serves the reference search. */
   const compiler = /^src\/(wasm|typed\/compiler|tla\/(lower|packed)|search\/(?!storage\/)[\w-]+)\//;
   const reference = [
-    "src/steps/compile.ts",
+    "src/steps/chain.ts",
     "src/steps/engine.ts",
     ...source.filter((path) => path.startsWith("src/typed/interpreter/")),
     "src/search/breadth-first.ts",
     "src/check/reference-search.ts",
-    "test/support/reference-check.ts",
   ];
 
   function importsIn(textOf: (file: string) => string): (file: string) => readonly string[] {
@@ -177,8 +176,8 @@ describe("by any chain of imports", () => {
   });
 
   it("a whole check does load the compiler", () => {
-    const chain = "src/check/check-once.ts → src/languages.ts → src/steps/language.ts → src/typed/compiler/compile.ts";
-    expect(chainsTo(compiler, "src/check/check-once.ts", loaded)).toContain(chain);
+    const chain = "src/steps/compile.ts → src/languages.ts → src/steps/language.ts → src/typed/compiler/compile.ts";
+    expect(chainsTo(compiler, "src/steps/compile.ts", loaded)).toContain(chain);
   });
 
   it("a file is loaded unless the whole statement is about types", () => {

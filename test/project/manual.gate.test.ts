@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import { describe, expect, it } from "vitest";
 import { picturesOf } from "../../scripts/manual/blocks.mjs";
-import { declaredModels } from "../../src/steps/compile.js";
+import { declaredModels } from "../../src/steps/syntax/declared-models.js";
 import { declaredRuns } from "../../src/steps/syntax/declared-runs.js";
 import { placeOf, readContents } from "../../website/manual/contents.js";
 import { projectFiles } from "../support/files.js";

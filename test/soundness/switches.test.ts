@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import { simulate } from "../../src/check/simulation/simulate.js";
-import { languageOf } from "../../src/languages.js";
+import { languageOf } from "../../src/engine/abi/language.js";
 import { Product } from "../../src/liveness/product.js";
 import { Memo } from "../../src/tla/memo/index.js";
 import { modelOf as stepsModel } from "../support/spec.js";

@@ -30,7 +30,7 @@ export async function notesOf(make: () => Outline, given: CheckOptions = {}): Pr
   const reference = await check(model, { ...options, engine: "reference" });
   expect(reference).toMatchObject({ exact: true, faults: [] });
   const notes = notesIn(reference, model);
-  for (const how of model.language?.name === "tla" ? (["OFF", "FORCE"] as const) : (["OFF"] as const))
+  for (const how of model.language.name === "tla" ? (["OFF", "FORCE"] as const) : (["OFF"] as const))
     expect(notesIn(await checkSwitched(how, make(), options), model), `lowering: ${how}`).toEqual(notes);
   return notes;
 }

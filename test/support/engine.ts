@@ -1,6 +1,7 @@
 import { Source } from "../../src/base/source.js";
 import type { Branch, Engine, EngineFactory } from "../../src/engine/engine.js";
 import type { Fault } from "../../src/engine/transition-system.js";
+import { steps } from "../../src/languages.js";
 import type { InterpretedEngine } from "../../src/steps/engine.js";
 import type { Model } from "../../src/steps/model.js";
 import { programOf } from "../../src/typed/interpreter/semantics/program.js";
@@ -38,6 +39,7 @@ export function modelOf(drawn: DrawnModel): Model {
   const span = { start: 4, end: 8 };
   const predicate = { kind: "literal", value: true, type: bool, span } as const;
   return {
+    language: steps,
     name: "Drawn",
     doc: undefined,
     source: new Source("drawn.steps", TEXT),

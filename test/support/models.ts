@@ -3,7 +3,8 @@ import { dirname, join, sep } from "node:path";
 import { cached } from "../../src/base/cached.js";
 import { expectsOnlyProofs } from "../../src/check/expectations.js";
 import { type CheckResult, check, compareExpectations, type ExpectationOutcome } from "../../src/index.js";
-import { type Compilation, createCompiler } from "../../src/steps/compile.js";
+import type { Compilation } from "../../src/steps/compilation.js";
+import { createCompiler } from "../../src/steps/compile.js";
 import { root } from "./command.js";
 
 /** No search of all states reaches their failures. test/project/large-specs.slow.test.ts finds them. */

@@ -2,7 +2,8 @@ import { claimResults } from "../../src/check/outcome/claim-outcome.js";
 import { ReferenceSearch } from "../../src/check/reference-search.js";
 import { selectClaims } from "../../src/check/select-claims.js";
 import { checkTemporalClaims } from "../../src/check/temporal/check-temporal.js";
-import { type CompileOptions, compile } from "../../src/steps/compile.js";
+import type { CompileOptions } from "../../src/steps/compilation.js";
+import { compile } from "../../src/steps/compile.js";
 import { interpret } from "../../src/steps/engine.js";
 
 /**

@@ -1,7 +1,8 @@
 import { expect } from "vitest";
 import { checkRealStates } from "../../src/check/caveats.js";
 import type { CheckOptions } from "../../src/check/options.js";
-import { graphClaims, selectClaims } from "../../src/check/select-claims.js";
+import { selectClaims } from "../../src/check/select-claims.js";
+import { graphClaims } from "../../src/check/temporal/graph-claims.js";
 import { emptiedClaimOf } from "../../src/engine/finding.js";
 import type { Outline } from "../../src/engine/outline.js";
 import type { CheckResult, ClaimResult, FaultResult } from "../../src/engine/result.js";

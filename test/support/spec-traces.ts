@@ -8,7 +8,9 @@ import type { Trace, TraceState } from "../../src/engine/result.js";
 import { engineOf, plainState } from "../../src/explore/engine-of.js";
 import { check, createStepper } from "../../src/index.js";
 import { compileTla } from "../../src/languages/tla/index.js";
-import { compileTree, createTreeCompiler } from "../../src/steps/compile.js";
+import { steps } from "../../src/languages.js";
+import { compileTree } from "../../src/steps/chain.js";
+import { createTreeCompiler } from "../../src/steps/compile.js";
 import { type Parsed, parse } from "../../src/steps/syntax/parse.js";
 import { root } from "./command.js";
 import { readerFor, specsIn, textOf } from "./models.js";
@@ -65,7 +67,7 @@ export function compileWith(file: string, { chosen }: Outline, added: string) {
   const more = present(parse(new Source(file, `${"spec Added".padEnd(text.length)}\n${added}`)).spec).declarations;
   const declarations = [...tree.declarations, ...more];
   const options = { read: readerFor(file), model: chosen?.name };
-  return compileTree({ ...tree, declarations }, new Source(file, `${text}\n${added}`), options).model;
+  return compileTree(steps, { ...tree, declarations }, new Source(file, `${text}\n${added}`), options).model;
 }
 
 function modulesIn(folder: string): string[] {

@@ -319,7 +319,7 @@ function findViolation(
   if (typeof end !== "object") return undefined;
   const when = `with move ${steps.length + 1}, ${formatStep(end.step)}${beyond}`;
   const [fault, { step }] = [present(end.fault), end];
-  const error = formatFaultTitle({ fault, step, during: describeStart(step, model.language?.name) });
+  const error = formatFaultTitle({ fault, step, during: describeStart(step, model.language.name) });
   return { ...won(describeFault(fault, when, model), "error", [], steps.length), failure: { error, failing: step } };
 }
 

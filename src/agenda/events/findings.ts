@@ -1,7 +1,7 @@
+import { languageOf } from "../../engine/abi/language.js";
 import type { Remark } from "../../engine/remark.js";
 import type { Searched } from "../../engine/remarks/doubt.js";
 import type { CheckResult, Rung } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
 import type { EventCode } from "../../search/events/event-code.js";
 import { asCutByBounds } from "../ladder/findings.js";
 import type { PreparedEvents } from "./prepare.js";

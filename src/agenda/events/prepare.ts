@@ -4,9 +4,9 @@ import { searchedClaims, selectClaims } from "../../check/select-claims.js";
 import { walkedModelOf } from "../../check/simulation/properties.js";
 import { SIMULATED } from "../../check/simulation/simulate.js";
 import { reductionOf } from "../../check/symmetry-reduction.js";
+import { languageOf } from "../../engine/abi/language.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
 import { asPlainInvariant, type Outline } from "../../engine/outline.js";
-import { languageOf } from "../../languages.js";
 import { writeEventModule } from "../../search/events/event-code.js";
 import { listMailboxes } from "../../search/events/mailboxes.js";
 

@@ -4,12 +4,12 @@ import { checkClaims } from "../../check/check-claims.js";
 import type { Check } from "../../check/options.js";
 import { withoutRemarksOn } from "../../check/outcome/carry-remarks.js";
 import { statusOfClaims } from "../../check/outcome/grant-holds.js";
+import { languageOf } from "../../engine/abi/language.js";
 import { emptiedClaimOf, IDLE_FAIRNESS } from "../../engine/finding.js";
 import { NO_PLACE, noteOn } from "../../engine/note.js";
 import { excerptOf, type Outline } from "../../engine/outline.js";
 import { isInGroup, listRemarks, type Remark, remarkOn, subjectOf, withoutRemarks } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
 import type { Ground, RungSearch } from "./climb.js";
 
 const IDLE_PARTS = ["left side never true", "leads from nowhere", "always over an empty set"];

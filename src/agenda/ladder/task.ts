@@ -1,6 +1,6 @@
 import { isLeftOut } from "../../base/shortcuts.js";
 import { isLimited } from "../../check/options.js";
-import { languageOf } from "../../languages.js";
+import { languageOf } from "../../engine/abi/language.js";
 import type { Agenda } from "../agenda.js";
 import type { Task, Turn } from "../task.js";
 import { Ladder, RUN_IN_BOUNDS } from "./ladder.js";

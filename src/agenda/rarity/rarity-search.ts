@@ -8,14 +8,14 @@ import { MAX_STEPS } from "../../check/simulation/shorten-walk.js";
 import { attempt, confirmRun, groundOf, metered } from "../../check/simulation/shortening/by-likeness.js";
 import { Grace } from "../../check/simulation/shortening/grace.js";
 import { finish, SIMULATED, simulatedClaims } from "../../check/simulation/simulate.js";
+import { engineFactoryOf, languageOf } from "../../engine/abi/language.js";
 import { mix } from "../../engine/draws.js";
 import type { Outline } from "../../engine/outline.js";
 import { isExhaustion } from "../../engine/time-slices.js";
-import { engineFactoryOf, languageOf } from "../../languages.js";
 import type { Ground } from "../../search/rarity/ground.js";
 import { Round } from "../../search/rarity/round.js";
+import type { Account } from "../account.js";
 import type { Find } from "../finds.js";
-import type { HuntAccount } from "../hunt-account.js";
 import { keepFailures } from "../keep-failures.js";
 import { COSTS, WEIGHTS } from "../work.js";
 
@@ -35,14 +35,14 @@ export class RaritySearch {
   isOver = false;
   readonly #given: Outline;
   readonly #options: InternalOptions;
-  readonly #account: HuntAccount | undefined;
+  readonly #account: Account | undefined;
   readonly #seed: number;
   #claims: readonly string[] | undefined;
   #code: Code;
   #rounds = 0;
   #running: { readonly prepared: Prepared; readonly ground: Ground; round: Round } | undefined;
 
-  constructor(given: Outline, options: InternalOptions, account?: HuntAccount) {
+  constructor(given: Outline, options: InternalOptions, account?: Account) {
     this.#given = given;
     this.#account = account;
     this.#options = options;

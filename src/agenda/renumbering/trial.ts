@@ -1,9 +1,9 @@
 import { selectClaims } from "../../check/select-claims.js";
+import { languageOf } from "../../engine/abi/language.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
 import type { Stage, StampRefusal, StampVariant, VariantRow } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
 
 export type Made = StampVariant | StampRefusal | undefined;
 

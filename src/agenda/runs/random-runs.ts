@@ -6,14 +6,15 @@ import { hasLongRuns, type Walked, withEarlyGrowth, withSurvey } from "../../che
 import { claimOf } from "../../check/outcome/claim-outcome.js";
 import { listFinders, RANDOM_RUN } from "../../check/outcome/trace.js";
 import { onlyFailures } from "../../check/outcome/untraced.js";
-import { graphClaims, selectClaims } from "../../check/select-claims.js";
+import { selectClaims } from "../../check/select-claims.js";
+import { graphClaims } from "../../check/temporal/graph-claims.js";
 import { undecidedResult } from "../../check/undecided-result.js";
+import { languageOf } from "../../engine/abi/language.js";
 import { isRequested } from "../../engine/cut.js";
 import type { Outline } from "../../engine/outline.js";
 import { hasRemark } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
 import { isExhaustion } from "../../engine/time-slices.js";
-import { languageOf } from "../../languages.js";
 import type { Agenda } from "../agenda.js";
 import type { Task, Turn } from "../task.js";
 import { TURN, WEIGHTS } from "../work.js";

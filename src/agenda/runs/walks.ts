@@ -14,19 +14,19 @@ import { walkedModelOf } from "../../check/simulation/properties.js";
 import { Grace } from "../../check/simulation/shortening/grace.js";
 import { finish, SIMULATED, simulatedClaims } from "../../check/simulation/simulate.js";
 import type { CompiledModel } from "../../engine/abi/abi.js";
+import { engineFactoryOf, languageOf } from "../../engine/abi/language.js";
 import { mix } from "../../engine/draws.js";
 import type { Engine } from "../../engine/engine.js";
 import type { Outline } from "../../engine/outline.js";
 import { withRemarks } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
 import { inTimeSlices } from "../../engine/time-slices.js";
-import { engineFactoryOf, languageOf } from "../../languages.js";
 import { walkerIfSupported } from "../../search/walk/compiled-walker.js";
 import { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
 import { Simulation, type SimulationSettings } from "../../search/walk/simulation.js";
 import { walkCode } from "../../search/walk/walk-code.js";
+import type { Account } from "../account.js";
 import { withFailures } from "../finds.js";
-import type { HuntAccount } from "../hunt-account.js";
 import { keepFailures } from "../keep-failures.js";
 
 /* Takes the random walks of a check. The interpreter replays one that fails. See docs/internals/walks.md. */
@@ -91,7 +91,7 @@ export interface Batch {
 
 interface WalkOptions extends InternalOptions {
   readonly batch?: Batch;
-  readonly account?: HuntAccount | undefined;
+  readonly account?: Account | undefined;
   /** True for calm runs. They need `walkers` of their own, and make no survey. */
   readonly isCalm?: boolean;
   /** By the model that is walked. */

@@ -1,9 +1,9 @@
 import { isLimited } from "../../check/options.js";
 import type { PausedSearch } from "../../check/running/pauses.js";
+import { languageOf } from "../../engine/abi/language.js";
 import { type Datum, partsOf } from "../../engine/datum.js";
 import { withRemarks } from "../../engine/remark.js";
 import { inTimeSlices, isExhaustion } from "../../engine/time-slices.js";
-import { languageOf } from "../../languages.js";
 import type { Agenda } from "../agenda.js";
 import { type Outlook, seekEndlessRun } from "../ending/endless-run.js";
 import type { Task, Turn } from "../task.js";

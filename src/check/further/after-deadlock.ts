@@ -1,6 +1,6 @@
+import { languageOf } from "../../engine/abi/language.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
 import { withCaveats } from "../caveats.js";
 import { checkClaims } from "../check-claims.js";
 import type { Clock } from "../clock.js";

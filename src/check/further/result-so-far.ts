@@ -1,5 +1,5 @@
+import { languageOf } from "../../engine/abi/language.js";
 import type { CheckResult } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
 import { describeFaults, headOf } from "../build-result.js";
 import { claimResults } from "../outcome/claim-outcome.js";
 import { withGapsOfFailures } from "../outcome/false-alarms.js";

@@ -1,8 +1,8 @@
+import { engineFactoryOf, languageOf } from "../../engine/abi/language.js";
 import type { Outline } from "../../engine/outline.js";
 import { listRemarks, subjectOf } from "../../engine/remark.js";
 import { migrateResult, type StoredCheck } from "../../engine/remarks/migration.js";
 import { type CheckResult, listSelected } from "../../engine/result.js";
-import { engineFactoryOf, languageOf } from "../../languages.js";
 import type { Checkpoint, CheckpointWriter, EarlierSearch } from "../../search/packed/checkpoint.js";
 import { specChecksum } from "../../search/packed/snapshot.js";
 import { type Clock, startClock } from "../clock.js";

@@ -1,8 +1,8 @@
 import { present } from "../../base/present.js";
+import { languageOf } from "../../engine/abi/language.js";
 import type { Outline } from "../../engine/outline.js";
 import { listRemarks, needsAllStates, remarkOn, withoutRemarks, withRemarks } from "../../engine/remark.js";
 import { type CheckResult, listSelected } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
 import { checkClaims } from "../check-claims.js";
 import type { Clock } from "../clock.js";
 import type { Check, InternalOptions } from "../options.js";

@@ -1,12 +1,12 @@
 import { isStackOverflow } from "../../base/limits.js";
 import { present } from "../../base/present.js";
+import { languageOf } from "../../engine/abi/language.js";
 import { type Datum, partsOf } from "../../engine/datum.js";
 import type { Engine } from "../../engine/engine.js";
 import { noteOn } from "../../engine/note.js";
 import type { Outline } from "../../engine/outline.js";
 import { type Remark, subjectOf, withoutRemarks } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
 import type { SearchResult } from "../outcome/search-result.js";
 import { ceilingOf } from "./limits.js";
 import { extentOf, isWithinGuard, listParts, type VariablePart, valuesOfPart } from "./parts.js";

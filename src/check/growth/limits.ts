@@ -1,8 +1,8 @@
 import { cached } from "../../base/cached.js";
 import { closureOf } from "../../base/closure.js";
+import { languageOf } from "../../engine/abi/language.js";
 import type { StepTerms, TermKind } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
-import { languageOf } from "../../languages.js";
 import { lastNameOf, numberOf, type VariablePart } from "./parts.js";
 
 /*

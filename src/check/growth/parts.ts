@@ -1,11 +1,11 @@
 import { cached } from "../../base/cached.js";
 import type { Span } from "../../base/source.js";
+import { languageOf } from "../../engine/abi/language.js";
 import { type Datum, partsOf } from "../../engine/datum.js";
 import type { Engine } from "../../engine/engine.js";
 import type { Comparison } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import { componentsOf, isUnboundedInt, type Type } from "../../engine/types.js";
-import { languageOf } from "../../languages.js";
 import { stepTo } from "../../search/path.js";
 
 /*

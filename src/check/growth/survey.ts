@@ -1,12 +1,12 @@
 import { meter, OutOfWork, withinUnits } from "../../base/meter.js";
 import type { CompiledModel } from "../../engine/abi/abi.js";
+import { languageOf } from "../../engine/abi/language.js";
 import { noNodes } from "../../engine/abi/stored-layout.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Engine } from "../../engine/engine.js";
 import { listRemarks, type Remark, replaceRemarks } from "../../engine/remark.js";
 import type { CheckResult } from "../../engine/result.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
-import { languageOf } from "../../languages.js";
 import { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
 import { Walk } from "../../search/walk/random-walk.js";
 import type { FastWalker, Simulation, SimulationSettings } from "../../search/walk/simulation.js";

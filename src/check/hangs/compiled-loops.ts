@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
+import { languageOf } from "../../engine/abi/language.js";
 import { mix } from "../../engine/draws.js";
 import type { LoopSource, RealLoop } from "../../engine/language/loops.js";
-import { languageOf } from "../../languages.js";
 import { MAX_STEPS } from "../simulation/shorten-walk.js";
 import { attempt, groundOf } from "../simulation/shortening/by-likeness.js";
 import { FairRuns } from "./fair-runs.js";

@@ -1,8 +1,8 @@
 import { isLeftOut } from "../../base/shortcuts.js";
+import { languageOf } from "../../engine/abi/language.js";
 import type { LoopSource, RealLoop } from "../../engine/language/loops.js";
 import type { Outline } from "../../engine/outline.js";
 import { isExhaustion, type Signal } from "../../engine/time-slices.js";
-import { languageOf } from "../../languages.js";
 import { hasEffects } from "../effects.js";
 import type { Failures } from "../monitor/monitored.js";
 import { claimOf } from "../outcome/claim-outcome.js";

@@ -1,13 +1,13 @@
 import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
+import { languageOf } from "../../engine/abi/language.js";
 import type { Engine } from "../../engine/engine.js";
 import type { RealLoop, RisingRule } from "../../engine/language/loops.js";
 import type { Rising } from "../../engine/result.js";
 import { type Atom, type Property, type TemporalSemantics, TooManyCases } from "../../engine/temporal.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
 import { EvaluationFault, type Truth, visitBranches } from "../../engine/transition-system.js";
-import { languageOf } from "../../languages.js";
 import { StutteringReceptions } from "../../liveness/fair-loss.js";
 import { stateAtomsIn } from "../../liveness/formula-groups.js";
 import { FALSE, type Lasso, TRUE } from "../../liveness/lasso.js";

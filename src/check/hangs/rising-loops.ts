@@ -3,8 +3,9 @@ import { unlessThrown } from "../../base/unless-thrown.js";
 import { mix } from "../../engine/draws.js";
 import { actorKeyOf } from "../../engine/label-step.js";
 import type { Distance, LoopSource, RealLoop, RisingRule } from "../../engine/language/loops.js";
-import type { ClaimResult, Rising, Trace } from "../../engine/result.js";
+import type { ClaimResult, Trace } from "../../engine/result.js";
 import { visitBranches } from "../../engine/transition-system.js";
+import { staysInside } from "../outcome/trace.js";
 import type { RunLimits } from "./compiled-loops.js";
 import { EVALUATION, type HangJudge } from "./judge.js";
 
@@ -193,9 +194,4 @@ export class RisingLoops<S> implements LoopSource<S> {
     this.judge.work += EVALUATION;
     return actorKeyOf(this.judge.engine.describeStep(state, branch));
   }
-}
-
-/** True if the loop rises, and no round leaves a constraint. */
-export function staysInside(rising: Omit<Rising, "to"> | undefined): boolean {
-  return rising !== undefined && rising.leaves === undefined;
 }

@@ -1,8 +1,8 @@
 import type { ClaimKind } from "../../base/claims.js";
+import { languageOf } from "../../engine/abi/language.js";
 import type { Monitored } from "../../engine/language.js";
 import type { ClaimOutline, Outline } from "../../engine/outline.js";
 import type { CheckResult, Choices, ClaimResult, Trace } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
 import { selectClaims } from "../select-claims.js";
 
 /* Adds the monitors of `linearizable` claims to a model, and removes them from what a search or a walk has found. */

@@ -7,7 +7,7 @@ import type { Verdicts } from "../../search/verdicts.js";
 import { confirmDeadlock, confirmedPath, confirmInside, confirmTruth, unconfirmed } from "./confirm.js";
 import { listRealFailures } from "./false-alarms.js";
 import { coverageOf, type Granted, grantHolds } from "./grant-holds.js";
-import type { SearchResult } from "./search-result.js";
+import type { Searched } from "./searched.js";
 import { pathOfStep, placeOfFault, traceOf } from "./trace.js";
 import { announce, type Untraced } from "./untraced.js";
 
@@ -33,7 +33,7 @@ export function claimResult(claim: ClaimOutline | "deadlock", found: Outcome): C
 /** Returns the results of all claims, deadlock first. `outcomes` has those that the search does not decide. */
 export function claimResults<S>(
   engine: Engine<S>,
-  search: SearchResult<S>,
+  search: Searched<S>,
   selected: readonly number[],
   outcomes: ReadonlyMap<number, Outcome>,
 ): readonly ClaimResult[] {
@@ -74,7 +74,7 @@ export function announceViolation<S>(engine: Engine<S>, claim: number): void {
   if (!outline.isProviso) announce(engine, listRealFailures(found, engine.model));
 }
 
-function deadlockOutcome<S>(engine: Engine<S>, search: SearchResult<S>): Outcome {
+function deadlockOutcome<S>(engine: Engine<S>, search: Searched<S>): Outcome {
   if (engine.model.isDeadlockAllowed) return { status: "not selected" };
   const found = search.verdicts.deadlock;
   if (found === undefined)
@@ -89,7 +89,7 @@ function deadlockTrace<S>(engine: Engine<S>, path: readonly PathState<S>[]): Pic
   return { trace: traceOf(engine, path), waits: last === undefined ? [] : engine.blocked(last.state) };
 }
 
-function outcomeOf<S>(claim: ClaimOutline, index: number, engine: Engine<S>, search: SearchResult<S>): Outcome {
+function outcomeOf<S>(claim: ClaimOutline, index: number, engine: Engine<S>, search: Searched<S>): Outcome {
   switch (claim.kind) {
     case "invariant":
       return invariantOutcome(index, engine, search);
@@ -109,7 +109,7 @@ function outcomeOf<S>(claim: ClaimOutline, index: number, engine: Engine<S>, sea
   }
 }
 
-function invariantOutcome<S>(claim: number, engine: Engine<S>, search: SearchResult<S>): Outcome {
+function invariantOutcome<S>(claim: number, engine: Engine<S>, search: Searched<S>): Outcome {
   const index = engine.invariants.indexOf(claim);
   const found = search.verdicts.violations[index];
   const { model, system } = engine;
@@ -123,7 +123,7 @@ function invariantOutcome<S>(claim: number, engine: Engine<S>, search: SearchRes
   return { status: "fails", ...explainedTrace(claim, engine, path) };
 }
 
-function stepInvariantOutcome<S>(claim: number, engine: Engine<S>, search: SearchResult<S>): Outcome {
+function stepInvariantOutcome<S>(claim: number, engine: Engine<S>, search: Searched<S>): Outcome {
   const index = engine.stepInvariants.indexOf(claim);
   const found = search.verdicts.violatingSteps[index];
   if (found === undefined) {
@@ -140,7 +140,7 @@ function stepInvariantOutcome<S>(claim: number, engine: Engine<S>, search: Searc
 }
 
 /** True if the search found no violation of an invariant. The search may be incomplete. */
-export function hasNoViolation<S>(claim: number, engine: Engine<S>, { verdicts }: SearchResult<S>): boolean {
+export function hasNoViolation<S>(claim: number, engine: Engine<S>, { verdicts }: Searched<S>): boolean {
   const index = engine.invariants.indexOf(claim);
   return verdicts.violations[index] === undefined && !verdicts.isUnevaluable({ kind: "invariant", index });
 }
@@ -150,13 +150,13 @@ export function claimOf(index: number, model: Outline): ClaimOutline {
 }
 
 /** Returns the outcome of a claim whose check after the search did not take place. */
-export function undecidedOutcome<S>(engine: Engine<S>, search: SearchResult<S>): Outcome {
+export function undecidedOutcome<S>(engine: Engine<S>, search: Searched<S>): Outcome {
   if (search.counters.end === "violation") return LEFT_AT_VIOLATION;
   const { reason } = outcomeWithoutViolation(engine, search);
   return { status: "undecided", reason: reason ?? "the check was stopped before it was decided" };
 }
 
-function reachableOutcome<S>(claim: number, engine: Engine<S>, search: SearchResult<S>): Outcome {
+function reachableOutcome<S>(claim: number, engine: Engine<S>, search: Searched<S>): Outcome {
   const index = engine.reachables.indexOf(claim);
   const found = search.verdicts.witnesses[index];
   if (found !== undefined) {
@@ -183,7 +183,7 @@ function explainedTrace<S>(claim: number, engine: Engine<S>, path: readonly Path
 
 const UNEVALUABLE: Outcome = { status: "undecided", reason: "its evaluation ended in an error" };
 
-function outcomeWithoutViolation<S>(engine: Engine<S>, search: SearchResult<S>, claim?: number): Outcome {
+function outcomeWithoutViolation<S>(engine: Engine<S>, search: Searched<S>, claim?: number): Outcome {
   if (search.counters.end === "violation") return LEFT_AT_VIOLATION;
   return grantHolds(coverageOf(engine, search, claim === undefined ? undefined : claimOf(claim, engine.model).name));
 }

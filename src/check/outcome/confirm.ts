@@ -2,7 +2,7 @@ import { present } from "../../base/present.js";
 import type { TransitionSystem, Truth } from "../../engine/transition-system.js";
 import { type PathState, stepTo } from "../../search/path.js";
 import type { FoundFault } from "../../search/verdicts.js";
-import type { SearchResult } from "./search-result.js";
+import type { Searched } from "./searched.js";
 
 /*
  * The plain engine confirms each trace of a search. It keeps no results, records no atoms and is not lowered.
@@ -25,7 +25,7 @@ export function confirmTruth(expected: boolean, found: Truth, what: string): voi
  */
 export function confirmedPath<S>(
   system: TransitionSystem<S>,
-  search: SearchResult<S>,
+  search: Searched<S>,
   number: number,
   confirmEnd: (state: S) => void,
 ): readonly PathState<S>[] {
@@ -39,7 +39,7 @@ export function confirmedPath<S>(
 /** The error itself is always that of the plain engine. */
 export function pathToFault<S>(
   system: TransitionSystem<S>,
-  search: SearchResult<S>,
+  search: Searched<S>,
   { where, during }: FoundFault<number>,
 ): readonly PathState<S>[] {
   if (where === undefined) return [];

@@ -4,7 +4,7 @@ import type { InexactView } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import { type Gap, gapsOf } from "../../engine/remarks/gap.js";
 import type { CheckResult, ClaimResult, Rung, Status, Trace } from "../../engine/result.js";
-import type { SearchResult } from "./search-result.js";
+import type { Searched } from "./searched.js";
 
 /*
  * The only place that makes the status *holds*. An `Outcome` can have that status only as a `Granted`, whose brand no
@@ -124,7 +124,7 @@ function findGapOfRung({ rung, claim: { kind, name, reason }, gaps }: AcceptedRu
 }
 
 /** Returns what a search has covered of a claim. Without one, it is about deadlock and errors. */
-export function coverageOf<S>(engine: Engine<S>, search: SearchResult<S>, claim?: string): Coverage {
+export function coverageOf<S>(engine: Engine<S>, search: Searched<S>, claim?: string): Coverage {
   const { model } = engine;
   const { counters, symmetry } = search;
   const isVerified = symmetry?.obstacle === undefined && search.isSymmetryVerified === true;
@@ -150,7 +150,7 @@ const STOPPED_TIME: Gap = {
   repair: "Mend that step first.",
 };
 
-export function gapsOfSearch<S>(engine: Engine<S>, search: SearchResult<S>, claims: readonly string[]): readonly Gap[] {
+export function gapsOfSearch<S>(engine: Engine<S>, search: Searched<S>, claims: readonly string[]): readonly Gap[] {
   const gaps = [...(engine.gaps?.((search.evaluations ?? engine.counters).arms ?? []) ?? [])];
   const hasFailedStep = search.verdicts.faults.some(({ during }) => during.kind === "step");
   if (hasFailedStep && engine.model.time?.deadlines.length) gaps.push(STOPPED_TIME);
@@ -160,14 +160,14 @@ export function gapsOfSearch<S>(engine: Engine<S>, search: SearchResult<S>, clai
 
 function inexactViewOf<S>(
   model: Outline,
-  { counters }: SearchResult<S>,
+  { counters }: Searched<S>,
   claims: readonly string[],
 ): InexactView | undefined {
-  return counters.end === "exhausted" ? model.language?.evaluating?.inexactView(model, claims) : undefined;
+  return counters.end === "exhausted" ? model.language.evaluating?.inexactView(model, claims) : undefined;
 }
 
 /** Returns the names of the constraints that exclude states. */
-export function cuttingConstraints<S>(model: Outline, { verdicts }: SearchResult<S>): readonly string[] {
+export function cuttingConstraints<S>(model: Outline, { verdicts }: Searched<S>): readonly string[] {
   return model.constraints.flatMap(({ name }, index) =>
     (verdicts.constraints[index]?.outside ?? 0) > 0 ? [name] : [],
   );

@@ -1,14 +1,13 @@
-import type { Counters, NumberedStates, Symmetry } from "../../engine/engine.js";
+import type { NumberedStates, Symmetry } from "../../engine/engine.js";
 import type { Permutation, Permutations } from "../../engine/permutations.js";
-import type { SearchCounters } from "../../engine/search-counters.js";
 import type { FairChoices, FairGroup, Property, RefinedSpec, TemporalSemantics } from "../../engine/temporal.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
 import type { Truth } from "../../engine/transition-system.js";
 import type { Labels } from "../../liveness/orbit-product.js";
 import type { PredicateTable } from "../../liveness/product.js";
 import type { GrowingGraph } from "../../liveness/state-graph.js";
-import type { PathState } from "../../search/path.js";
-import type { FoundStep, Verdicts } from "../../search/verdicts.js";
+import type { FoundStep } from "../../search/verdicts.js";
+import type { Searched } from "./searched.js";
 
 /** The predicates of claims, evaluated in the states and along the steps of a graph. */
 export interface Predicates<S> {
@@ -54,31 +53,21 @@ export interface AbstractSteps {
   stepsOf(number: number): readonly number[];
 }
 
-/** The result of a search, whatever engine ran it. States are numbered in the order in which they were found. */
-export interface SearchResult<S> {
-  readonly counters: SearchCounters;
-  readonly verdicts: Verdicts<S, number>;
+/** The result of a search, whatever engine ran it. */
+export interface SearchResult<S> extends Searched<S> {
   /** For each transition: not zero if it was ever taken, and if it ever changed the state. */
   readonly taken: ArrayLike<number>;
   readonly changed: ArrayLike<number>;
   /** Bytes written to disk. */
   readonly spilled?: number;
-  /** Counts of what was evaluated, if the engine of the claims does not have them. */
-  readonly evaluations?: Counters;
   /** Indices into `Outline.sites` for which the counters are inconclusive, because states stand for their orbits. */
   readonly orderDependentSites?: ReadonlySet<number>;
   /** Why the claims that need the state graph are undecided, if the search has none. */
   readonly withoutGraph?: string | undefined;
   /** True for a search of the reference interpreter. */
   readonly isInterpreted?: boolean | undefined;
-  /** True if the plain engine itself has found the violations. With effects, it might not find them again. */
-  readonly isPlain?: boolean | undefined;
   /** True if its graph repeats a record, and evaluates no step. */
   readonly isRecorded?: boolean | undefined;
-  /** Defined if states stand for their orbits. */
-  readonly symmetry?: Symmetry<S> | undefined;
-  /** True if the symmetry has passed its test on a sample of the states (check/verify-symmetry.ts). */
-  readonly isSymmetryVerified?: boolean | undefined;
   readonly effort?: Effort | undefined;
   /**
    * The refinements whose steps the search checks, by index into `Outline.claims`. Each has the first step that is not
@@ -106,8 +95,6 @@ export interface SearchResult<S> {
   insideStates?(): readonly S[];
   /** See `EndedSearch.numbered`. */
   numberedStates?(): NumberedStates | undefined;
-  /** Returns a shortest path to the state. */
-  path(number: number): readonly PathState<S>[];
 }
 
 /** True if the search visited every state, or reached its limit of states or depth. */

@@ -2,7 +2,15 @@ import { type FaultSubject, faultPlace } from "../../base/claims.js";
 import type { Engine } from "../../engine/engine.js";
 import { notationOf } from "../../engine/notation.js";
 import { dataFilesMember, languageMember, type Outline } from "../../engine/outline.js";
-import type { CheckResult, FaultResult, LanguageName, Trace, TraceState, TraceStep } from "../../engine/result.js";
+import type {
+  CheckResult,
+  FaultResult,
+  LanguageName,
+  Rising,
+  Trace,
+  TraceState,
+  TraceStep,
+} from "../../engine/result.js";
 import type { Fault } from "../../engine/transition-system.js";
 import { type PathState, stepTo } from "../../search/path.js";
 import type { During, FoundFault } from "../../search/verdicts.js";
@@ -113,7 +121,7 @@ export function placeOfFault<S>(
     case "init":
       return { during: "the initial values" };
     case "step":
-      return { during: step === undefined ? "a step" : describeStart(step, model.language?.name) };
+      return { during: step === undefined ? "a step" : describeStart(step, model.language.name) };
     case "constraint":
       return faultPlace({ kind: during.kind, name: model.constraints[during.index]?.name ?? "" });
     case "end":
@@ -174,4 +182,9 @@ export function listFinders({ claims, faults, walks }: CheckResult): readonly (s
 /** True if a search for bugs has found one of the failures. */
 export function hasFinder(result: CheckResult): boolean {
   return listFinders(result).some(Boolean);
+}
+
+/** True if the loop rises, and no round leaves a constraint. */
+export function staysInside(rising: Omit<Rising, "to"> | undefined): boolean {
+  return rising !== undefined && rising.leaves === undefined;
 }

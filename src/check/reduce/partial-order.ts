@@ -1,9 +1,9 @@
 import { isFaultOf } from "../../base/claims.js";
+import { languageOf } from "../../engine/abi/language.js";
 import { isRequested } from "../../engine/cut.js";
 import type { Outline } from "../../engine/outline.js";
 import { replaceRemarks } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult, FaultResult } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
 import { locationOf } from "../../search/verdicts.js";
 import { startClock, withTimeLimit } from "../clock.js";
 import type { InternalOptions, Progress } from "../options.js";

@@ -1,9 +1,9 @@
 import { present } from "../../base/present.js";
+import { languageOf } from "../../engine/abi/language.js";
 import type { Engine, EngineFactory } from "../../engine/engine.js";
 import type { Outline } from "../../engine/outline.js";
 import type { ReductionUsed } from "../../engine/reduction.js";
 import type { TraceStep } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
 import { specChecksum } from "../../search/packed/snapshot.js";
 import type { CheckOptions } from "../options.js";
 import { selectClaims } from "../select-claims.js";

@@ -1,7 +1,7 @@
 import { withinUnits } from "../../base/meter.js";
 import { isForced, isSwitchedOff } from "../../base/shortcuts.js";
+import { languageOf } from "../../engine/abi/language.js";
 import type { Outline } from "../../engine/outline.js";
-import { languageOf } from "../../languages.js";
 import type { CompiledWalker } from "../../search/walk/compiled-walker.js";
 import type { FastWalker } from "../../search/walk/simulation.js";
 import { TieredWalker } from "../../search/walk/tiered-walker.js";

@@ -1,8 +1,8 @@
 import { type ClaimKind, faultPlace, isFaultOf } from "../../base/claims.js";
+import { languageOf } from "../../engine/abi/language.js";
 import type { AlwaysInvariants } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";
 import type { HasRemarks } from "../../engine/remark.js";
-import { languageOf } from "../../languages.js";
 import { type Failures, monitor, restateFailures } from "../monitor/monitored.js";
 import { selectClaims } from "../select-claims.js";
 

@@ -1,9 +1,9 @@
 import { present } from "../../base/present.js";
 import { isLeftOut } from "../../base/shortcuts.js";
+import { languageOf } from "../../engine/abi/language.js";
 import { ALL_ACTIONS, type Draw, PLAIN_DRAW } from "../../engine/draws.js";
 import type { Engine } from "../../engine/engine.js";
 import type { TimeSliced } from "../../engine/time-slices.js";
-import { languageOf } from "../../languages.js";
 import { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
 import { expandUntilCertain } from "../../search/walk/random-walk.js";
 import { type Trial, trialsOf } from "../../search/walk/shorten.js";

@@ -51,7 +51,7 @@ const NEARER_UNVISITED = `${NEARER} that were not visited: use --continue, witho
 /** Returns what follows the reason why a constraint leaves a claim undecided. */
 function adviseOnBounds<S>(engine: Engine<S>): string {
   if (engine.mayCap?.() === false) return "";
-  const capped = engine.model.language?.name === "tla" ? "n' = IF n < 3 THEN n + 1 ELSE n" : "n := min(n + 1, 3)";
+  const capped = engine.model.language.name === "tla" ? "n' = IF n < 3 THEN n + 1 ELSE n" : "n := min(n + 1, 3)";
   const guard = "A guard would assume that the real system stops at the bound";
   return `. If no step or claim tests a counter, cap it: \`${capped}\`. ${guard}`;
 }

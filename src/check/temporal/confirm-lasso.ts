@@ -44,7 +44,7 @@ export function findJoiningView<S>(
     return found === undefined || ("state" in found && !system.haveOtherValues?.(found.state, graph.state(to)));
   };
   if (!graph.hasLoops || steps.every(isReal)) return undefined;
-  return model.language?.evaluating?.inexactView(model, [present(model.claims[claim]).name]);
+  return model.language.evaluating?.inexactView(model, [present(model.claims[claim]).name]);
 }
 
 /**

@@ -38,7 +38,7 @@ export function findLatePremise<S>(
     const [text] = [...byText].find(([, cases]) => cases.every(isIdle) && cases.some(mayApplyLater)) ?? [];
     if (text === undefined) return [];
     const { name, predicate, span } = claimOf(claim, model);
-    const always = model.language?.name === "tla" ? "`[](…)`" : "`always (…)`";
+    const always = model.language.name === "tla" ? "`[](…)`" : "`always (…)`";
     const message =
       `in ${name}, ${quoteStart(text)} tests its condition only in the initial state, ` +
       `and so requires nothing. To test it in every state, put ${always} around it`;

@@ -1,8 +1,8 @@
+import { languageOf } from "../../engine/abi/language.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
 import { type TemporalSemantics, TooManyCases } from "../../engine/temporal.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
-import { languageOf } from "../../languages.js";
 import { tryAutomata } from "../../liveness/assumptions.js";
 import { AutomatonTooLarge } from "../../liveness/buchi.js";
 import type { InternalOptions } from "../options.js";

@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
+import { engineFactoryOf } from "../../engine/abi/language.js";
 import type { Branch, Engine } from "../../engine/engine.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Remark } from "../../engine/remark.js";
@@ -18,7 +19,6 @@ import type {
 import type { SimulationResult } from "../../engine/simulation-result.js";
 import type { Clause } from "../../engine/temporal.js";
 import type { Fault } from "../../engine/transition-system.js";
-import { engineFactoryOf } from "../../languages.js";
 import { findStep } from "../../search/orbit-system.js";
 import { findIdleActors } from "../outcome/idle-actors.js";
 import { cycleOf } from "../outcome/loop-survey.js";

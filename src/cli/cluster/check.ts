@@ -6,7 +6,8 @@ import { checkOnCluster, type RemoteSearch, WITHOUT_GRAPH } from "../../check/cl
 import { monitoredModel } from "../../check/monitor/monitored.js";
 import type { CheckOptions } from "../../check/options.js";
 import { reduceModel } from "../../check/reduce/reduce.js";
-import { graphClaims, selectClaims } from "../../check/select-claims.js";
+import { selectClaims } from "../../check/select-claims.js";
+import { graphClaims } from "../../check/temporal/graph-claims.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
 import { languageOfFile } from "../../engine/language.js";
 import type { Outline } from "../../engine/outline.js";

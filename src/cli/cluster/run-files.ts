@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import { crc32 } from "node:zlib";
 import { type StoredFile, storedReader } from "../../base/sources/read-log.js";
+import { languageOf } from "../../engine/abi/language.js";
 import type { StoredLayout } from "../../engine/abi/stored-layout.js";
 import { choiceOf, type RepresentativeChoice } from "../../engine/language/representative-choice.js";
 import type { Outline } from "../../engine/outline.js";
-import { languageOf } from "../../languages.js";
 import type { Expander } from "../../search/cluster/expander.js";
 import { damaged, readJson, SearchFiles } from "../../search/cluster/files.js";
 import type { SearchPlan } from "../../search/cluster/job.js";

@@ -5,7 +5,7 @@ import type { Source, Span } from "../../base/source.js";
 import type { Outline } from "../../engine/outline.js";
 import { actionsOf } from "../../explore/engine-of.js";
 import type { Model, TraceStep } from "../../index.js";
-import { isStepsModel } from "../../languages.js";
+import { isStepsModel } from "../../steps/model.js";
 import { isInSync, SYNC_FILE } from "../../steps/modules/sync.js";
 import { resolveUri } from "../../steps/service/document.js";
 import { importOf } from "../../steps/service/imports.js";

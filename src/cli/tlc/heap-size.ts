@@ -1,4 +1,5 @@
-import { graphClaims, selectClaims } from "../../check/select-claims.js";
+import { selectClaims } from "../../check/select-claims.js";
+import { graphClaims } from "../../check/temporal/graph-claims.js";
 import type { CheckResult } from "../../engine/result.js";
 import { reclaimMemory } from "../../node/heap-watch.js";
 import type { Job } from "./load.js";

@@ -2,15 +2,16 @@ import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type { CrashRepair } from "../../engine/crash-caveat.js";
 import type { Outline } from "../../engine/outline.js";
-import { compileTree } from "../../steps/compile.js";
+import { compileTree } from "../../steps/chain.js";
 import { insertion } from "../../steps/errors/fixes.js";
 import { statementsOf } from "../../steps/findings/ending.js";
 import { findSplitSteps } from "../../steps/memory/accesses.js";
 import { Cells } from "../../steps/memory/cells.js";
 import { withMemory } from "../../steps/memory/memory.js";
 import { refusalsOfSplitStep } from "../../steps/memory/refusals/refusals.js";
-import { findLocalsAroundAccess, labelAt } from "../../steps/memory/refusals/steps.js";
+import { findLocalsAroundAccess } from "../../steps/memory/refusals/steps.js";
 import type { LabelPlace, MemorySettings } from "../../steps/memory/settings.js";
+import { labelAt } from "../../steps/memory/settings.js";
 import { type Model, withDeadlockAllowed } from "../../steps/model.js";
 import type { ModelDeclaration } from "../../steps/syntax/ast.js";
 import { takeName } from "../../steps/syntax/fresh-names.js";
@@ -171,7 +172,7 @@ function writeModel(
   const text = `model ${head} { ${needed.join("  ")} }`;
   const edits = [insertion(source.text.length, `${source.text.endsWith("\n") ? "" : "\n"}\n${text}\n`)];
   const { spec, file, options } = parseWith(edits, original);
-  const model = spec && compileTree(spec, file, { ...options, model: name }).model;
+  const model = spec && compileTree(original.language, spec, file, { ...options, model: name }).model;
   return model && { name, text, edits, twin, ...withSize(model) };
 }
 

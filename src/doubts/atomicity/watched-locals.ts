@@ -3,8 +3,9 @@
 import { statementsOf } from "../../steps/findings/ending.js";
 import { Accesses, isChoice } from "../../steps/memory/accesses.js";
 import { type Cells, placeOf } from "../../steps/memory/cells.js";
-import { findPredecessors, labelAt } from "../../steps/memory/refusals/steps.js";
+import { findPredecessors } from "../../steps/memory/refusals/steps.js";
 import type { LabelPlace, Pause } from "../../steps/memory/settings.js";
+import { labelAt } from "../../steps/memory/settings.js";
 import { assignsWhole, findObserved, readsOf } from "../../steps/reduce/live-locals.js";
 import { crashBlockOf, withoutCrash } from "../../typed/ir/crashes.js";
 import type { Expr, Model, Statement, StatementNode } from "../../typed/ir/ir.js";

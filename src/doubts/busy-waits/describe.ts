@@ -51,7 +51,7 @@ function describeBusyWait<S>(engine: Engine<S>, found: Trace, kind: ModelKind, m
     return remarkOn("possible busy wait", { claims: ["deadlock"], span: NO_PLACE, message });
   }
   const trace = { ...found, states: [...found.states, ...traceOf(engine, path).states.slice(1)] };
-  const language = engine.model.language?.name ?? "steps";
+  const language = engine.model.language.name;
   const waits = engine.blocked(last().state).flatMap((wait): Wait[] => {
     // The other actions of a translation belong to labels at which no process is.
     if (language === "tla" && wait.process === undefined) return [];
@@ -71,7 +71,7 @@ type Actor = Pick<TraceStep, "kind" | "name" | "arguments"> & { readonly process
 
 /** A step of PlusCal is an action that is named after its label. */
 function actorOf<S>(step: Actor, { model }: Engine<S>): string {
-  return describeActor({ ...step, ...step.process }, model.language?.name);
+  return describeActor({ ...step, ...step.process }, model.language.name);
 }
 
 /** Takes the first branch of an actor until a state repeats. `loop` is empty if the actor ends or is blocked. */

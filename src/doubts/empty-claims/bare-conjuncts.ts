@@ -22,7 +22,7 @@ export function findBareConjuncts(
   omitted: readonly { readonly name: string }[],
   partsOf: (name: string) => readonly PropertyPart[],
 ): Remark[] {
-  const invariant = model.language?.name === "tla" ? "an `INVARIANT`" : "an `invariant`";
+  const invariant = model.language.name === "tla" ? "an `INVARIANT`" : "an `invariant`";
   const names = new Set(model.claims.map(({ name }) => name));
   for (const { name } of omitted) names.delete(name);
   return [...names].flatMap((name) => {

@@ -3,7 +3,7 @@ import { withinStack } from "../../base/limits.js";
 import { remarkOnStack } from "../../check/outcome/unfinished.js";
 import type { Remark } from "../../engine/remark.js";
 import type { Doubt } from "../../engine/remarks/doubt.js";
-import { labelAt } from "../../steps/memory/refusals/steps.js";
+import { labelAt } from "../../steps/memory/settings.js";
 import { asWritten, type Model } from "../../steps/model.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
 import { findAtomicBroadcasts } from "./broadcasts.js";

@@ -1,3 +1,4 @@
+import { languageOf } from "../../engine/abi/language.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Declaration, Definition } from "../../tla/core.js";
 import { definedAfter, type ModuleOptions, readModule, specificationsIn } from "../../tla/default-config.js";
@@ -139,7 +140,7 @@ function replacementOf({ name, body }: Definition): readonly string[] {
 
 /** Comments out a property, and a predicate that is false at the start or is named like a condition. */
 function invariantsOf(model: Outline): readonly string[] {
-  if (model.language === undefined || model.tla?.hasOnlyAssumptions) return [];
+  if (model.tla?.hasOnlyAssumptions) return [];
   const engine = model.language.engine(model, []);
   const starts: unknown[] = [];
   engine.system.initial({ state: (state) => starts.push(state) < 20, fault: () => false });
@@ -149,7 +150,7 @@ function invariantsOf(model: Outline): readonly string[] {
       "valueIn" in query && starts.map((each) => query.valueIn(each)).every((each) => "value" in each && each.value)
     );
   };
-  const notes = model.language.doubts.flatMap((doubt) => doubt.omissions?.(model) ?? []);
+  const notes = languageOf(model).doubts.flatMap((doubt) => doubt.omissions?.(model) ?? []);
   return notes.flatMap(({ details }) => {
     const { name = "", entry } = details ?? {};
     if (entry === undefined) return [];

@@ -21,7 +21,7 @@ const MAX_LISTED_FUNCTIONS = 10_000;
 
 const BOOL: Type = { kind: "bool" };
 const WIDE_INT: Type = { ...ALL_INTS, isOpen: true };
-const SHARED_MEMBERS = new Set(["source", "tree", "span"]);
+const SHARED_MEMBERS = new Set(["source", "language", "tree", "span"]);
 const widened = new WeakMap<object, unknown>();
 
 /** Returns a copy of a model, or of a part of one, in which a stored `int` has 53 bits in place of 32. */

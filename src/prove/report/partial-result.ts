@@ -12,7 +12,7 @@ export function emptyResult(model: Outline, names: readonly string[] = []): Proo
     spec: model.name,
     file: model.source.name,
     remarks: [],
-    ...(model.language && { language: "tla" }),
+    ...(model.language.name === "tla" && { language: "tla" }),
     ...(model.tla?.pluscal && { pluscal: model.tla.pluscal }),
     model: model.chosen?.name || undefined,
     constants: [],

@@ -1,10 +1,10 @@
 import type { Source } from "../../base/source.js";
+import { languageOf } from "../../engine/abi/language.js";
 import { nearestFirst, withoutUnfair } from "../../engine/nearest-first.js";
 import type { Outline } from "../../engine/outline.js";
 import { listRemarks } from "../../engine/remark.js";
 import { caveatCodeOf } from "../../engine/remarks/caveat.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
 import { countOthersIfAllHold, inOrderOfTraces } from "../claims.js";
 import { sanitize } from "../printable-text.js";
 import { describeGrowth } from "../remarks/coverage.js";

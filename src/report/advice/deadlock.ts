@@ -1,9 +1,9 @@
 import type { Source } from "../../base/source.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
+import { languageOf } from "../../engine/abi/language.js";
 import { type Ending, isWaitingForWork } from "../../engine/ending.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Trace, Wait } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
 import { DONE, formatProcess, positionsIn } from "../algorithm-state.js";
 import { formatWaitingLabel } from "../blocked-steps.js";
 import { formatOneLine, quote } from "../explain-violation.js";

@@ -1,11 +1,11 @@
 import { present } from "../../base/present.js";
 import { cover, type Source } from "../../base/source.js";
 import { wordsOf } from "../../doubts/words.js";
+import { languageOf } from "../../engine/abi/language.js";
 import { applyEdits } from "../../engine/crash-caveat.js";
 import type { Outline } from "../../engine/outline.js";
 import type { Remark } from "../../engine/remark.js";
 import type { Wait } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
 import { sanitize } from "../printable-text.js";
 import { formatRemarkSentence } from "../remarks/format.js";
 import type { Suggestion } from "./suggestion.js";

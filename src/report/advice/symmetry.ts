@@ -2,9 +2,9 @@ import type { Line } from "../../base/sources/locate.js";
 import { monitoredModel } from "../../check/monitor/monitored.js";
 import { selectClaims } from "../../check/select-claims.js";
 import { whyUnreduced } from "../../check/symmetry-reduction.js";
+import { languageOf } from "../../engine/abi/language.js";
 import type { Outline } from "../../engine/outline.js";
 import type { SymmetricType, SymmetryProposal } from "../../engine/symmetric-types.js";
-import { languageOf } from "../../languages.js";
 import { joinWords } from "../phrases.js";
 
 const MAX_QUOTED_LENGTH = 100;

@@ -1,10 +1,10 @@
 import { DIMENSIONS, formatBoundedLine } from "../../base/bounds.js";
 import type { ChosenModel } from "../../base/claims.js";
 import { isFound } from "../../check/test-answer.js";
+import { languageOf } from "../../engine/abi/language.js";
 import type { Outline } from "../../engine/outline.js";
 import { listRemarks } from "../../engine/remark.js";
 import type { CheckResult, ClaimResult } from "../../engine/result.js";
-import { languageOf } from "../../languages.js";
 import { joinWords } from "../phrases.js";
 import { sanitize } from "../printable-text.js";
 import { findDescribed } from "../remarks/described-search.js";

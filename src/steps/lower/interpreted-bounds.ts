@@ -5,6 +5,7 @@ import { boundCycle, boundNotConstant } from "../errors/constants.js";
 import { boundNotArithmetic } from "../errors/proofs.js";
 import { quote } from "../errors/quote-expression.js";
 import { findVariablePart } from "../names/constant-expressions.js";
+import type { StepsLanguage } from "../stages.js";
 import type * as ast from "../syntax/ast.js";
 import { ConstantError } from "./bounds.js";
 import { asKind, Context, INT } from "./context.js";
@@ -22,6 +23,7 @@ export type EvaluateConstants = (model: ir.Model, given?: ir.GivenConstants) => 
 
 /** What lowering needs to run the interpreter on a part of a spec. */
 export interface Evaluator {
+  readonly language: StepsLanguage;
   readonly source: Source;
   readonly evaluate: EvaluateConstants;
   /** Returns a model of the constants and definitions that the context has lowered. */

@@ -1,5 +1,6 @@
 import { boundsFrom } from "../../base/bounds.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
+import { present } from "../../base/present.js";
 import type { Source } from "../../base/source.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
 import type * as ir from "../../typed/ir/ir.js";
@@ -7,6 +8,7 @@ import { withReceivers } from "../../typed/ir/receivers.js";
 import type { MemorySettings } from "../memory/settings.js";
 import type { Model } from "../model.js";
 import { listLateWaits } from "../processes/wait-labels.js";
+import type { StepsLanguage } from "../stages.js";
 import type * as ast from "../syntax/ast.js";
 import { isSetting, modelsOf } from "../syntax/inheritance.js";
 import { DEADLOCK, NO_DEADLOCK } from "../syntax/progress.js";
@@ -40,6 +42,14 @@ import { constantToVary, SymbolicConstants } from "./symbolic-constants.js";
 import { withSymbolicSets } from "./symbolic-sets.js";
 import { assignSlots, lowerChannel, lowerInitialisations, programCounterOf } from "./variables.js";
 
+/** A spec without errors of names or types, and one of its models with all that it inherits. */
+export interface TypedChoice {
+  readonly language: StepsLanguage;
+  readonly typed: TypedSpec;
+  readonly model: ast.ModelDeclaration | undefined;
+  readonly source: Source;
+}
+
 export interface Lowered {
   /** Undefined if the values of the constants make the spec invalid; the diagnostics give the reasons. */
   readonly model: Model | undefined;
@@ -51,17 +61,15 @@ export interface Lowered {
 }
 
 /**
- * Lowers a spec with the constants of one of its models. `chosen` is a model declaration of the spec, or undefined for
- * the defaults of the constants. With `every`, the model is one for proofs: see symbolic-constants.ts.
+ * Lowers a spec with the constants of one of its models. Without a model, the constants have their
+ * defaults. With `every`, the model is one for proofs: see symbolic-constants.ts.
  */
 export function lowerToIr(
-  typed: TypedSpec,
-  chosen: ast.ModelDeclaration | undefined,
-  source: Source,
+  { language, typed, model: chosen, source }: TypedChoice,
   evaluate: EvaluateConstants,
   every?: readonly string[],
 ): Lowered {
-  const context = new Context(typed, valuesOf(typed, chosen), { source, evaluate, modelOf });
+  const context = new Context(typed, valuesOf(typed, chosen), { language, source, evaluate, modelOf });
   reportConstantErrors(context, () => {
     const expected = chosen?.expectations.flatMap((each) => (each.kind === "proved" ? each.every : [])) ?? [];
     for (const { text, span } of expected) constantToVary(text, typed, span);
@@ -99,12 +107,10 @@ function modelOf(part: Context, source: Source): Model {
 /** Lowers a constant expression to the last constant of a model that has only what the expression needs. */
 export function lowerAlone(
   expr: ast.Expr,
-  typed: TypedSpec,
-  chosen: ast.ModelDeclaration | undefined,
-  source: Source,
+  { language, typed, model: chosen, source }: TypedChoice,
   evaluate: EvaluateConstants,
 ): Lowered {
-  const context = new Context(typed, valuesOf(typed, chosen), { source, evaluate, modelOf });
+  const context = new Context(typed, valuesOf(typed, chosen), { language, source, evaluate, modelOf });
   const model = reportConstantErrors(context, () => {
     const value = lowerValue(expr, context);
     context.constants.push({ name: "", type: value.type, value, inTypes: false, span: expr.span });
@@ -160,6 +166,7 @@ function lowerSpec(
   const hasOtherTypesInDisplay = context.displayTypes !== undefined || context.typed.hasOtherOrderInDisplay;
   const abstractReadsLostFrames = claims.some(({ refinement }) => refinement?.abstract.readsLostFrames);
   const model: Model = {
+    language: present((context.whole ?? context).evaluator).language,
     name: spec.name.text,
     doc: spec.doc,
     source,

@@ -6,6 +6,7 @@ import type { Block, Expr, Statement, StatementNode } from "../../typed/ir/ir.js
 import { blocksOf, eachChild, hasPart, ownExpressions, replaceStatements, statementsIn } from "../../typed/ir/visit.js";
 import { type Cells, keysOf, placeOf } from "./cells.js";
 import type { LabelPlace } from "./settings.js";
+import { isAmong } from "./settings.js";
 
 /** All counts stop here. */
 const SEVERAL = 2;
@@ -176,10 +177,6 @@ export function isChoice(statement: Statement): boolean {
 
 export function isBranch(statement: Statement): boolean {
   return statement.kind === "match" || (statement.kind === "if" && !statement.isAtomic);
-}
-
-export function isAmong(places: readonly LabelPlace[], process: number, label: number): boolean {
-  return places.some((each) => each.process === process && each.label === label);
 }
 
 /** Returns the steps with several accesses that are not atomic. Each has the span of its label. */

@@ -6,8 +6,9 @@ import type { Block, Statement } from "../../typed/ir/ir.js";
 import { BOOL } from "../../typed/ir/terms.js";
 import { replaceStatements, statementsIn } from "../../typed/ir/visit.js";
 import type { Model } from "../model.js";
-import { labelAt, stepNameOf } from "./refusals/steps.js";
+import { stepNameOf } from "./refusals/steps.js";
 import type { LabelPlace } from "./settings.js";
+import { labelAt } from "./settings.js";
 
 /*
  * Each read of a split step changes the log, so the counters of a search take any such step for a useful one. A step

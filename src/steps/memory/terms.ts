@@ -2,7 +2,7 @@ import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type * as ir from "../../typed/ir/ir.js";
 import { type Block, componentsOf, type Expr, type Statement, type Type } from "../../typed/ir/ir.js";
-import { patternOf, readBinding, Terms } from "../../typed/ir/terms.js";
+import { BOOL, patternOf, readBinding, Terms } from "../../typed/ir/terms.js";
 import type { Place } from "./cells.js";
 import { withFreshNames } from "./fresh-names.js";
 
@@ -191,4 +191,10 @@ export function blockOf(write: (out: Statement[]) => void): Block {
   const out: Statement[] = [];
   write(out);
   return out;
+}
+
+export function addHiddenBit(name: string, t: Builder): AddedVariable {
+  const bit = t.variable(name, BOOL, t.truth(false));
+  t.variables[bit.slot] = { ...present(t.variables[bit.slot]), scope: { kind: "hidden", labels: [] } };
+  return bit;
 }

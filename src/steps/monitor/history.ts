@@ -1,5 +1,6 @@
 import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
+import { isSame } from "../../engine/datum.js";
 import type { History, HistoryCall } from "../../engine/history.js";
 import type { Trace, TraceStep } from "../../engine/result.js";
 import { decodeState } from "../../typed/interpreter/semantics/decode-state.js";
@@ -9,7 +10,6 @@ import { programOf } from "../../typed/interpreter/semantics/program.js";
 import type { Expr, Model } from "../../typed/ir/ir.js";
 import { membersOf } from "../../typed/program/program.js";
 import { toDatum } from "../../typed/values/datum.js";
-import { isSame } from "../runs/actors.js";
 import type { Calls, OpenCall } from "./calls.js";
 import type { MonitorParts } from "./steps.js";
 

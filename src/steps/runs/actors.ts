@@ -1,5 +1,6 @@
 import type { Signature } from "../../engine/calls.js";
 import type { Datum } from "../../engine/datum.js";
+import { isSame } from "../../engine/datum.js";
 import { catchFault } from "../../engine/transition-system.js";
 import { forEachChoice } from "../../typed/interpreter/semantics/binders.js";
 import { Frame, newEnvironment } from "../../typed/interpreter/semantics/frame.js";
@@ -46,10 +47,6 @@ export function actorsOf({ actions, processes, channels }: Model, all: readonly 
       .filter(({ lossy }) => lossy)
       .map((each) => ({ ...actor(`lose ${each.name}`), key: each.key, message: writtenMessageOf(each) })),
   ];
-}
-
-export function isSame(one: unknown, other: unknown): boolean {
-  return JSON.stringify(one) === JSON.stringify(other);
 }
 
 /** Returns why no state has a step with these values; undefined if one may. */

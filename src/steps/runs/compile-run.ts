@@ -19,11 +19,11 @@ import { MAX_REPEATED, notAClaimOfRuns, notACount, runTooLong } from "../errors/
 import { notACondition } from "../errors/types.js";
 import type { Model } from "../model.js";
 import { programOfCopy, queryOf } from "../queries.js";
+import { requireStage } from "../stages.js";
 import type * as ast from "../syntax/ast.js";
 import { parseRunLines } from "../syntax/parse.js";
 import { runExpressions } from "../syntax/runs.js";
 import { declarationsOf } from "../syntax/visit.js";
-import { withRealNow } from "../time/time.js";
 import { compileStep, lostVariantOf, type RunContext } from "./compile-step.js";
 import { copiesOf } from "./copies.js";
 
@@ -82,7 +82,7 @@ function compileLines(lines: readonly ast.RunLine[], model: Model, source: Sourc
   }
   if (context.errors.length > 0) return refuse(context.errors, source);
   const copiesFor = (claims: readonly number[]) =>
-    copiesOf(model.time ? withRealNow(model, true) : model, claims, taken, context);
+    copiesOf(model.time ? requireStage(model, "time").withRealNow(model, true) : model, claims, taken, context);
   return { lines: all, copiesFor };
 }
 

@@ -1,6 +1,7 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Signature } from "../../engine/calls.js";
 import type { Datum } from "../../engine/datum.js";
+import { isSame } from "../../engine/datum.js";
 import { writtenName } from "../../engine/outline.js";
 import type { TraceStep } from "../../engine/result.js";
 import type { WantedStep } from "../../engine/runs/run.js";
@@ -15,7 +16,7 @@ import { queryOf } from "../queries.js";
 import type * as ast from "../syntax/ast.js";
 import { isLoss } from "../syntax/runs.js";
 import { writtenMessageOf } from "../time/messages.js";
-import { type Actor, actorsOf, findImpossible, type Given, isSame } from "./actors.js";
+import { type Actor, actorsOf, findImpossible, type Given } from "./actors.js";
 import { findMissingForm } from "./forms.js";
 
 export interface RunContext {

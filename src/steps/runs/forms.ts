@@ -1,11 +1,12 @@
 import { present } from "../../base/present.js";
+import { isSame } from "../../engine/datum.js";
 import { writtenName } from "../../engine/outline.js";
 import { crashIn, withoutCrash } from "../../typed/ir/crashes.js";
 import type { Binding, Block, Expr, Label, Pattern, Statement } from "../../typed/ir/ir.js";
 import { bindingsOf, blocksOf, hasPart } from "../../typed/ir/visit.js";
 import type { Program } from "../../typed/program/program.js";
 import type * as ast from "../syntax/ast.js";
-import { type Actor, type Given, isOfType, isSame, mayHaveArguments } from "./actors.js";
+import { type Actor, type Given, isOfType, mayHaveArguments } from "./actors.js";
 
 /*
  * Each label, branch and choice of a line may exist, although no step has them all. So this looks for one path through

@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import type { Source } from "../../base/source.js";
-import type { Compiler } from "../compile.js";
+import type { Compiler } from "../compilation.js";
 import { compileRun, runsOf } from "../runs/compile-run.js";
 import { runHeadErrors } from "../runs/heads.js";
 import type * as ast from "../syntax/ast.js";

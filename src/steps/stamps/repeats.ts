@@ -4,7 +4,7 @@ import { withBodies } from "../../typed/ir/steps.js";
 import { BOOL, setOf } from "../../typed/ir/terms.js";
 import { replaceStatements, statementsIn } from "../../typed/ir/visit.js";
 import type { Place } from "../memory/cells.js";
-import { type AddedVariable, Builder, blockOf } from "../memory/terms.js";
+import { addHiddenBit, Builder, blockOf } from "../memory/terms.js";
 import type { Model } from "../model.js";
 import { obstacleIn } from "./mailbox-uses.js";
 import type { Given, Rule } from "./rule.js";
@@ -45,12 +45,6 @@ function withRepeats(model: Model, { filling }: Given, limit: Limit): Model | un
     limit === 1 && filling.includes(at) ? { ...channel, duplicating: true } : channel,
   );
   return t.complete({ ...withBodies(model, rewrite), channels });
-}
-
-export function addHiddenBit(name: string, t: Builder): AddedVariable {
-  const bit = t.variable(name, BOOL, t.truth(false));
-  t.variables[bit.slot] = { ...present(t.variables[bit.slot]), scope: { kind: "hidden", labels: [] } };
-  return bit;
 }
 
 function merged(statement: Transfer, limit: Limit, t: Builder): Block {

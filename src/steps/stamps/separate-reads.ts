@@ -1,5 +1,4 @@
 import type { StampRefusal } from "../../engine/language.js";
-import { withSeparateReads } from "../memory/memory.js";
 import type { Model } from "../model.js";
 import type { Recipe } from "./rule.js";
 import { type Stamps, stampVariant } from "./stamps.js";
@@ -16,7 +15,7 @@ export function separatedStampVariant(
 ): Stamps | StampRefusal | undefined {
   const joined = stampVariant(model, selected, recipe, effort);
   if (joined === undefined || (joined.variables.length === 1 && "model" in joined)) return joined;
-  const separate = withSeparateReads(model);
+  const separate = model.language.stages.memory?.withSeparateReads(model);
   if (separate === undefined) return joined;
   const variant = stampVariant(separate, selected, recipe, effort);
   if (variant === undefined || !("model" in variant)) return variant;

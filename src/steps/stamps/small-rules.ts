@@ -1,5 +1,5 @@
+import { languageOf } from "../../engine/abi/language.js";
 import type { StampFamily } from "../model.js";
-import { resetDeadLocals } from "../reduce/reset-locals.js";
 import type { Rule } from "./rule.js";
 
 /* The rules whose work is done by the inference, the renumbering or a reduction. */
@@ -12,7 +12,7 @@ export const REMAINDERS: Rule = { acceptsRemainders: true };
 
 export const DEAD_LOCALS: Rule = {
   rewrite(model, { claims }) {
-    const reset = resetDeadLocals(model, claims);
+    const reset = languageOf(model).reduce(model, claims);
     return reset && { ...model, processes: reset.processes };
   },
 };

@@ -1,12 +1,13 @@
 import { isError } from "../../base/diagnostic.js";
+import { present } from "../../base/present.js";
 import { isInside, Source, type Span } from "../../base/source.js";
 import { type Read, storedReader } from "../../base/sources/read-log.js";
 import { applyEdits } from "../../engine/crash-caveat.js";
 import { withoutAlias } from "../../engine/types.js";
 import type { Variable } from "../../typed/ir/ir.js";
 import { symmetricIn } from "../../typed/values/permute.js";
+import { compileInput, type Input } from "../chain.js";
 import { chooseModel } from "../choose-model.js";
-import { compileChosen, examine } from "../compile.js";
 import { fixOf } from "../errors/fixes.js";
 import { evaluateBound, reportConstantErrors } from "../lower/bounds.js";
 import { Context } from "../lower/context.js";
@@ -60,9 +61,9 @@ export function editSpec({ source: old, tree }: Model, edits: readonly Edit[]): 
 /** Compiles a spec in which the candidate is symmetric, with the model and the constants of the original. */
 export function runTrial({ spec, source, read }: EditedSpec, candidate: Candidate, original: Model): Trial {
   const chosen = chooseModel(spec, source, choiceOf(original));
-  const examined = examine(chosen, read);
-  const { model, diagnostics, source: table } = compileChosen(chosen, examined, [], {});
-  const { typed } = examined.typed;
+  const input: Input = { language: original.language, file: source, read, parsed: chosen };
+  const { model, diagnostics, source: table } = compileInput(input, { model: chosen.model?.name.text }, true);
+  const { typed } = present(input.examined).typed;
   // A process may have no members in another model, but a symmetric type needs a value.
   const inModels = modelsOf(spec.declarations)
     .filter((each) => model !== undefined && each.name !== chosen.model?.name && boundErrors(typed, each).length > 0)

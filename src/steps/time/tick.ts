@@ -7,7 +7,7 @@ import { hasPart, replaceStatements } from "../../typed/ir/visit.js";
 import { slotsWrittenIn } from "../../typed/program/program.js";
 import { alwaysInvariants } from "../always-invariants.js";
 import { Builder, blockOf, type Callable } from "../memory/terms.js";
-import type { Model } from "../model.js";
+import type { Hold, Model } from "../model.js";
 import { Actor, Counter, type Urgency } from "./counters.js";
 import { Refusal } from "./errors.js";
 import { Guards, isFalse } from "./guards.js";
@@ -29,13 +29,6 @@ export interface Clock {
   readonly urgency?: Urgency | undefined;
 }
 
-/** An instance of the actor holds up time while the condition is true of it. */
-export interface Hold {
-  readonly actor: Actor;
-  readonly bound: "within" | "delay";
-  readonly condition: Expr;
-}
-
 interface Ticking {
   readonly model: Model;
   readonly holds: readonly Hold[];
@@ -53,12 +46,14 @@ export function withTick(model: Model, clock: Clock): Ticking {
   const counters = actors.flatMap((actor) =>
     actor.steps.some(({ within }) => within) ? new Counter(actor, guards, clock.urgency) : [],
   );
-  const receivers = actors.map((actor): Hold => {
+  const receivers = actors.map((actor): HoldOfActor => {
     const cases = actor.steps.map((step) => actor.at(step, guards.of(step.body, "overdue")));
     return { actor, bound: "delay", condition: guards.any(cases) };
   });
-  const waiters = counters.map((each): Hold => ({ actor: each.actor, bound: "within", condition: each.isDue() }));
-  const ofSome = ({ actor, condition }: Hold): Expr => actor.some(condition);
+  const waiters = counters.map(
+    (each): HoldOfActor => ({ actor: each.actor, bound: "within", condition: each.isDue() }),
+  );
+  const ofSome = ({ actor, condition }: HoldOfActor): Expr => actor.some(condition);
   const overdue = receivers.map(ofSome).map((guard) => clock.urgency?.atTick(guard, t) ?? guard);
   const due = guards.any([...waiters.map(ofSome), ...overdue]);
   const isDue = isFalse(due) ? undefined : t.define([], () => due);
@@ -271,3 +266,5 @@ function ageMailbox(
   });
   return [t.branch(t.less(t.number(0), t.len(mailbox)), body)];
 }
+
+type HoldOfActor = Hold & { readonly actor: Actor };

@@ -7,11 +7,11 @@ import type { Expr, ProofParts, Statement, Type } from "../../typed/ir/ir.js";
 import { replaceParts } from "../../typed/ir/replace.js";
 import { printBound } from "../../typed/ir/symbolic-bounds.js";
 import { INT } from "../../typed/ir/terms.js";
-import type { Rewritten } from "../memory/memory.js";
 import { Builder } from "../memory/terms.js";
 import type { Model } from "../model.js";
 import { declarationSpan, type ResolvedSpec } from "../names/symbols.js";
 import { isTimed } from "../names/time.js";
+import type { Rewritten, TimedQueries } from "../stages.js";
 import { findFairCopies, withCopiesMarked } from "./copies.js";
 import type { Urgency } from "./counters.js";
 import { Refusal, refusalOf } from "./errors.js";
@@ -30,17 +30,11 @@ import { type Clock, TICK, withTick } from "./tick.js";
  *                                              action Tick { heard := max(heard - 1, -7) }
  */
 
-/** The copy of a spec ends with `count` shows, which are evaluated in the states of `searched`. */
-interface Queries {
-  readonly searched: Model;
-  readonly count: number;
-}
-
 /** The span of a place that nothing stores or compares. */
 const UNUSED = { low: 0, high: 0 };
 
 /** Returns a model without time as it is. */
-export function withTime(model: Model, queries?: Queries, urgency?: Urgency): Rewritten {
+export function withTime(model: Model, queries?: TimedQueries, urgency?: Urgency): Rewritten {
   try {
     if (!hasNow(model)) return { model, diagnostics: [] };
     const timed = model.proof ? rewriteForProof(model, model.proof, urgency) : rewrite(model, queries, urgency);
@@ -113,7 +107,7 @@ function rewriteForProof(original: Model, proof: ProofParts, urgency?: Urgency):
   return { ...model, proof: { ...proof, deadlines, written } };
 }
 
-function rewrite(original: Model, queries?: Queries, urgency?: Urgency): Model {
+function rewrite(original: Model, queries?: TimedQueries, urgency?: Urgency): Model {
   const shown = original.shows.slice(original.shows.length - (queries?.count ?? 0));
   if (queries && !queries.searched.time) throw new Refusal("untimedQuery", present(shown[0]));
   refuseDeclarations(original);

@@ -26,7 +26,7 @@ export function modelOf(
   machine: Machine,
   fileFindings: readonly Remark[] = [],
   constants = constantsOf(machine),
-): TlaModel {
+): Omit<TlaModel, "language"> {
   const { spec, behaviour, claims, checksDeadlock } = machine;
   return {
     name: spec.name,

@@ -2,7 +2,7 @@ import { cached } from "../../base/cached.js";
 import type { Expr, ExprNode, Model } from "./ir.js";
 
 /** Members without parts of this model. */
-const FOREIGN = ["span", "source", "tree", "abstract"];
+const FOREIGN = ["span", "source", "language", "tree", "abstract"];
 
 /** Replaces each expression of one kind, inner ones first. */
 export function replaceExprs<M extends Model, K extends "constant" | "at" | "enabled">(

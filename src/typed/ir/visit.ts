@@ -336,3 +336,7 @@ export function namesBoundBy(expr: Expr): readonly Binding[] {
   if ("binder" in expr) return namesOfBinders([expr.binder]);
   return "binders" in expr ? namesOfBinders(expr.binders) : [];
 }
+
+export function beforeJumps(block: Block, inserted: Block): Block {
+  return replaceStatements(block, (each) => (each.kind === "goto" ? [...inserted, each] : undefined));
+}

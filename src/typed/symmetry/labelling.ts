@@ -1,5 +1,9 @@
+import { hasSortedMailboxes } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
-import { mix } from "./signatures.js";
+import type { Model } from "../ir/ir.js";
+import type { Value } from "../values/value.js";
+import type { StateSymmetry } from "./orbits.js";
+import { mix, Signer } from "./signatures.js";
 
 /*
  * Canonical labelling by individualisation and refinement, the method of nauty (S. G. Hartke and A. J. Radcliffe,
@@ -224,4 +228,28 @@ class LabellingSearch<P> {
     while (this.#parents[root] !== root) root = present(this.#parents[root]);
     return root;
   }
+}
+
+/** Returns the number of each type's first member, if the members of all types are numbered together. */
+export function firstMembersOf({ types }: StateSymmetry): ReadonlyMap<string, number> {
+  return new Map(types.map(({ name }, at) => [name, types.slice(0, at).reduce((sum, { size }) => sum + size, 0)]));
+}
+
+/** Returns the signature of each member, from the variables that marks do not determine. */
+export function signaturesOf(
+  values: readonly Value[],
+  cells: Int32Array,
+  symmetry: StateSymmetry,
+  model: Model,
+): Int32Array {
+  const signer = new Signer(firstMembersOf(symmetry), cells);
+  symmetry.undetermined.forEach((slot, at) => {
+    signer.sign(
+      present(values[slot]),
+      present(model.variables[slot]).type,
+      mix(0, at),
+      hasSortedMailboxes(slot, model),
+    );
+  });
+  return signer.signatures;
 }

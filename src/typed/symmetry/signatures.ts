@@ -1,9 +1,7 @@
-import { hasSortedMailboxes } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
-import type { Model, Type } from "../ir/ir.js";
+import type { Type } from "../ir/ir.js";
 import { symmetricIn } from "../values/permute.js";
 import { asProduct, asSequence, asSet, entriesOf, itemTypes, type Value } from "../values/value.js";
-import type { StateSymmetry } from "./orbits.js";
 
 /*
  * The *signature* of a member says where it occurs in a state, and beside members of which cells (labelling.ts). It is
@@ -30,37 +28,13 @@ export function positionOfItem(variant: number, item: number): number {
   return (variant << 16) + item;
 }
 
-/** Returns the number of each type's first member, if the members of all types are numbered together. */
-export function firstMembersOf({ types }: StateSymmetry): ReadonlyMap<string, number> {
-  return new Map(types.map(({ name }, at) => [name, types.slice(0, at).reduce((sum, { size }) => sum + size, 0)]));
-}
-
-/** Returns the signature of each member, from the variables that marks do not determine. */
-export function signaturesOf(
-  values: readonly Value[],
-  cells: Int32Array,
-  symmetry: StateSymmetry,
-  model: Model,
-): Int32Array {
-  const signer = new Signer(firstMembersOf(symmetry), cells);
-  symmetry.undetermined.forEach((slot, at) => {
-    signer.sign(
-      present(values[slot]),
-      present(model.variables[slot]).type,
-      mix(0, at),
-      hasSortedMailboxes(slot, model),
-    );
-  });
-  return signer.signatures;
-}
-
 /** Returns the hash of a value, in which each symmetric value counts as itself. */
 export function hashOf(value: Value, type: Type): number {
   return new Signer(new Map(), new Int32Array()).hash(value, type);
 }
 
 /** `isUnordered` is true for an unordered mailbox, and for a function to such mailboxes. */
-class Signer {
+export class Signer {
   readonly signatures: Int32Array;
 
   constructor(

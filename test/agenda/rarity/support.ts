@@ -3,10 +3,10 @@ import type { Find } from "../../../src/agenda/finds.js";
 import { RaritySearch } from "../../../src/agenda/rarity/rarity-search.js";
 import { present } from "../../../src/base/present.js";
 import type { InternalOptions } from "../../../src/check/options.js";
+import { engineFactoryOf, languageOf } from "../../../src/engine/abi/language.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { Trace } from "../../../src/engine/result.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
-import { engineFactoryOf, languageOf } from "../../../src/languages.js";
 import { textOf } from "../../support/models.js";
 import { modelOf } from "../../support/spec.js";
 

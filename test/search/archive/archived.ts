@@ -1,7 +1,7 @@
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import type { CheckOptions } from "../../../src/check/options.js";
+import { languageOf } from "../../../src/engine/abi/language.js";
 import type { Outline } from "../../../src/engine/outline.js";
-import { languageOf } from "../../../src/languages.js";
 import type { PackedOptions } from "../../../src/search/packed/options.js";
 import { checkWith } from "../../support/check-with.js";
 import { Shelf } from "../../support/shelf.js";

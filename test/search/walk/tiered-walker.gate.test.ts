@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { valuesOfWalker } from "../../../src/check/growth/survey.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
-import { engineFactoryOf, languageOf } from "../../../src/languages.js";
+import { engineFactoryOf, languageOf } from "../../../src/engine/abi/language.js";
 import { CompiledWalker } from "../../../src/search/walk/compiled-walker.js";
 import { InterpretedWalker } from "../../../src/search/walk/interpreted-walker.js";
 import { Walk } from "../../../src/search/walk/random-walk.js";

@@ -1,7 +1,7 @@
 import { expect, vi } from "vitest";
 import { withLowering } from "../../../src/check/simulation/lowered-walks.js";
+import { engineFactoryOf, languageOf } from "../../../src/engine/abi/language.js";
 import type { Outline } from "../../../src/engine/outline.js";
-import { engineFactoryOf, languageOf } from "../../../src/languages.js";
 import { CompiledWalker } from "../../../src/search/walk/compiled-walker.js";
 import { InterpretedWalker } from "../../../src/search/walk/interpreted-walker.js";
 import { Walk, type Walker, type WalkSettings } from "../../../src/search/walk/random-walk.js";

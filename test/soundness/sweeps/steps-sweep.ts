@@ -2,7 +2,8 @@ import { expect, onTestFinished, vi } from "vitest";
 import { cached } from "../../../src/base/cached.js";
 import { present } from "../../../src/base/present.js";
 import { Source } from "../../../src/base/source.js";
-import { compileTree } from "../../../src/steps/compile.js";
+import { steps } from "../../../src/languages.js";
+import { compileTree } from "../../../src/steps/chain.js";
 import type { Model } from "../../../src/steps/model.js";
 import { parse } from "../../../src/steps/syntax/parse.js";
 import { FunctionContext } from "../../../src/typed/compiler/context/function-context.js";
@@ -33,7 +34,7 @@ export function modelWith(declarations: string, imported: readonly string[]): Mo
   const file = new Source("sweep.steps", text);
   const { spec, diagnostics: syntax } = cached(trees, text, () => parse(file));
   const read = () => ["spec Types", ...new Set(imported)].join("\n");
-  const compiled = spec && compileTree(spec, file, { read });
+  const compiled = spec && compileTree(steps, spec, file, { read });
   if (compiled?.model !== undefined) return compiled.model;
   const { diagnostics = syntax, source = file } = compiled ?? {};
   throw new Error(diagnostics.map(({ message, span }) => `${message}: ${span && source.slice(span)}`).join("\n"));

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { listUnmet } from "../../../src/check/expectations.js";
 import { check, compile } from "../../../src/index.js";
-import { declaredModels } from "../../../src/steps/compile.js";
 import { interpret } from "../../../src/steps/engine.js";
+import { declaredModels } from "../../../src/steps/syntax/declared-models.js";
 import { refusal } from "../../support/meaning.js";
 
 const SPEC = `spec S

@@ -5,7 +5,8 @@ import { isByEvents } from "../../../src/base/bounds.js";
 import { present } from "../../../src/base/present.js";
 import { Source } from "../../../src/base/source.js";
 import { check } from "../../../src/index.js";
-import { type Compilation, compile } from "../../../src/steps/compile.js";
+import type { Compilation } from "../../../src/steps/compilation.js";
+import { compile } from "../../../src/steps/compile.js";
 import { parse } from "../../../src/steps/syntax/parse.js";
 import { byGroup } from "../../support/remarks.js";
 

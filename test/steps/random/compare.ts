@@ -9,9 +9,10 @@ import type { CompiledModel } from "../../../src/engine/abi/abi.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import type { SimulationResult } from "../../../src/engine/simulation-result.js";
+import { steps } from "../../../src/languages.js";
 import { toListedCheck } from "../../../src/report/remarks/remarks.js";
 import type { Threads } from "../../../src/search/runtime/team.js";
-import { compileTree } from "../../../src/steps/compile.js";
+import { compileTree } from "../../../src/steps/chain.js";
 import { interpret } from "../../../src/steps/engine.js";
 import type { Model } from "../../../src/steps/model.js";
 import { compileModel } from "../../../src/typed/compiler/compile.js";
@@ -32,7 +33,7 @@ const MANY = 2500;
 
 /** Returns the model of a random spec. Undefined for the few that do not compile. */
 export function modelOf(spec: Piece): Model | undefined {
-  const { model } = compileTree(treeOf(spec), new Source("random.steps", spec.text));
+  const { model } = compileTree(steps, treeOf(spec), new Source("random.steps", spec.text));
   return model && withoutFinerSteps(model);
 }
 

@@ -3,7 +3,8 @@ import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
 import type { InternalOptions } from "../../../src/check/options.js";
 import type { CheckResult } from "../../../src/engine/result.js";
-import { compile, type ProofCompileOptions } from "../../../src/steps/compile.js";
+import type { ProofCompileOptions } from "../../../src/steps/compilation.js";
+import { compile } from "../../../src/steps/compile.js";
 import { textOf } from "../../support/models.js";
 import { modelOf } from "../../support/spec.js";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { languageOf } from "../../../src/engine/abi/language.js";
 import { hasRemark } from "../../../src/engine/remark.js";
-import { languageOf } from "../../../src/languages.js";
 import { modelOf } from "../../support/spec.js";
 import { checked, errorsOf, failing, trap } from "./support.js";
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { present } from "../../../src/base/present.js";
+import { languageOf } from "../../../src/engine/abi/language.js";
 import type { Datum } from "../../../src/engine/datum.js";
 import { notationOf } from "../../../src/engine/notation.js";
 import type { Outline } from "../../../src/engine/outline.js";
@@ -7,7 +8,6 @@ import type { Explanation, Trace } from "../../../src/engine/result.js";
 import type { Part } from "../../../src/engine/transition-system.js";
 import { type CheckResult, check } from "../../../src/index.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
-import { languageOf } from "../../../src/languages.js";
 import { byGroup } from "../../support/remarks.js";
 
 const COUNTER = String.raw`---- MODULE Counter ----

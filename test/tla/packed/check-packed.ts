@@ -3,6 +3,7 @@ import { present } from "../../../src/base/present.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import type { CheckOptions } from "../../../src/check/options.js";
 import { type HostedInstance, provideEvaluator } from "../../../src/engine/abi/hosted.js";
+import { languageOf } from "../../../src/engine/abi/language.js";
 import type { NodeStore } from "../../../src/engine/abi/node-store.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import { createTlaEvaluator } from "../../../src/languages/tla/evaluator.js";
@@ -16,7 +17,7 @@ export type Prepare = (store: NodeStore) => void;
 
 /** Checks with options that only the packed search has. */
 export function checkPacked(model: Outline, packed: PackedOptions, options: CheckOptions = {}, prepare?: Prepare) {
-  const language = present(model.language);
+  const language = languageOf(model);
   return checkWith(language.engine, model, options, (engine, limits, claims) => {
     const compiled = language.compile(model, claims);
     const prepared = (data: unknown, instance: HostedInstance) => {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
 import type { Profile } from "../../../src/check/outcome/profile.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
+import { languageOf } from "../../../src/engine/abi/language.js";
 import { CompiledWalker } from "../../../src/search/walk/compiled-walker.js";
 import { walkCode } from "../../../src/search/walk/walk-code.js";
 import { restored } from "../../support/checkpoints.js";
@@ -130,7 +130,7 @@ describe("a simulation", () => {
 
   test("keeps its state when the heap is cleared", () => {
     const model = modelOf(LAMPS, "CONSTANT N = 3 INVARIANT NotAll");
-    const walker = new CompiledWalker(walkCode(present(model.language).compile(model, [0])));
+    const walker = new CompiledWalker(walkCode(languageOf(model).compile(model, [0])));
     const violations = [0, 0, 1, 2].map((branch) => {
       walker.expand();
       walker.check(branch);

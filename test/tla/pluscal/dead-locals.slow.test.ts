@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
 import type { CheckOptions } from "../../../src/check/options.js";
+import { languageOf } from "../../../src/engine/abi/language.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { CheckResult } from "../../../src/engine/result.js";
 import { compileTla } from "../../../src/languages/tla/index.js";
@@ -190,7 +191,7 @@ test("random algorithms keep their verdicts and safety traces", { timeout: 3_600
     const claims = "Recurs == []<>(x = 1)\nSettles == <>[](x = 0)\nResponds == x = 1 ~> x = 0\nSafe == x = 0\n====";
     const plain = text.replace(/Recurs ==.*/s, claims).replace(/(variables \w+) (= y|\\in \{0, x\});/g, "$1 = 0;");
     const { model } = compile(seed % 5 === 0 ? text : plain, config);
-    if (model?.language?.reduce(model, [...model.claims.keys()]) === undefined) continue;
+    if (model === undefined || languageOf(model).reduce(model, [...model.claims.keys()]) === undefined) continue;
     const { full, reduced } = await compare(model, seed % 3 === 0 ? undefined : "reference");
     if (reduced.counts.states < full.counts.states) smaller += 1;
   }

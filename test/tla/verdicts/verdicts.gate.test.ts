@@ -3,6 +3,7 @@ import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
 import type { CheckOptions } from "../../../src/check/options.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
+import { languageOf } from "../../../src/engine/abi/language.js";
 import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
 import { plain } from "../../../src/report/style.js";
 import { Evaluator } from "../../../src/tla/evaluate/index.js";
@@ -88,7 +89,7 @@ Next == x < 2 /\ x' = x + 1 /\ TLCSet("exit", TRUE)`;
 
 test("a claim is undecided if its graph has other states than the search", async () => {
   const model = present(compile(`${COUNTED}\nSpec == Init /\\ [][Next]_x`, LIVE).model);
-  const language = present(model.language);
+  const language = languageOf(model);
   const engine: typeof language.engine = (own, claims) => {
     const real = language.engine(own, claims);
     return { ...real, temporal: () => ({ ...real.temporal(), steps: () => {} }) };

@@ -1,12 +1,12 @@
 import { OutOfWork, withinUnits } from "../../../base/meter.js";
 import type { CompiledModel } from "../../../engine/abi/abi.js";
+import { languageOf } from "../../../engine/abi/language.js";
 import type { Atom } from "../../../engine/abi/parts.js";
 import { asUnsupported } from "../../../engine/abi/unsupported.js";
 import type { Draw } from "../../../engine/draws.js";
 import type { Engine } from "../../../engine/engine.js";
 import type { Outline } from "../../../engine/outline.js";
 import type { TimeSliced } from "../../../engine/time-slices.js";
-import { languageOf } from "../../../languages.js";
 import { Ground, type Stop } from "../../../search/rarity/ground.js";
 import { Shortener } from "../../../search/rarity/shorten.js";
 import { walkerIfSupported } from "../../../search/walk/compiled-walker.js";

@@ -6,7 +6,7 @@ import { Builder } from "../../../steps/memory/terms.js";
 import { asWritten, type Model } from "../../../steps/model.js";
 import { joined } from "../../../steps/partial-order/conditions.js";
 import { toOneLine } from "../../../steps/quote.js";
-import { type Watched, withRealChanges } from "../../../steps/stamps/rewrite.js";
+import { type Watched, withRealChanges } from "../../../steps/real-changes.js";
 import { holds } from "../../../typed/interpreter/semantics/expressions.js";
 import { Frame } from "../../../typed/interpreter/semantics/frame.js";
 import { programOf } from "../../../typed/interpreter/semantics/program.js";

@@ -1,8 +1,8 @@
 import { editsOf } from "../../../base/joined-code.js";
 import { isInside, type Source } from "../../../base/source.js";
 import { applyEdits, spanBefore } from "../../../engine/crash-caveat.js";
+import { examine } from "../../../steps/chain.js";
 import { chooseModel } from "../../../steps/choose-model.js";
-import { examine } from "../../../steps/compile.js";
 import { LOST_NAME } from "../../../steps/errors/calls.js";
 import { type Edit, fixOf, replacement } from "../../../steps/errors/fixes.js";
 import { RepairWriter } from "../../../steps/errors/repairs.js";

@@ -5,7 +5,7 @@ import { storedReader } from "../../../base/sources/read-log.js";
 import { type CrashEdit, editFiles, spanBefore } from "../../../engine/crash-caveat.js";
 import { asPlainInvariant, type Outline } from "../../../engine/outline.js";
 import type { ClaimResult, Trace, TraceStep } from "../../../engine/result.js";
-import { compileTree } from "../../../steps/compile.js";
+import { compileTree } from "../../../steps/chain.js";
 import { statementsOf } from "../../../steps/findings/ending.js";
 import { choiceOf, type Model, withDeadlockAllowed } from "../../../steps/model.js";
 import { joinParts } from "../../../steps/modules/load.js";
@@ -102,7 +102,8 @@ export function parseWith(edits: readonly CrashEdit[], model: Model) {
 export function compileWith(edits: readonly CrashEdit[], model: Model): Model | undefined {
   const { spec, file, options } = parseWith(edits, model);
   // An abstract spec with the same labels lacks the new ones.
-  return spec && (compileTree(spec, file, options).model ?? compileTree(withoutRefinements(spec), file, options).model);
+  const modelOf = (tree: Spec) => compileTree(model.language, tree, file, options).model;
+  return spec && (modelOf(spec) ?? modelOf(withoutRefinements(spec)));
 }
 
 function withoutRefinements(spec: Spec): Spec {

@@ -13,7 +13,8 @@ import {
   usesSteps,
 } from "../../errors/memory-refusals.js";
 import type { LabelPlace, MemorySettings } from "../settings.js";
-import { labelAt, stepNameOf } from "./steps.js";
+import { labelAt } from "../settings.js";
+import { stepNameOf } from "./steps.js";
 
 function findPart(expr: Expr | undefined, model: Model, isSought: (part: Expr) => boolean): Expr | undefined {
   return expr && allParts(expr, model.definitions).find(isSought);

@@ -5,9 +5,10 @@ import type { Action, Binder, Block, Expr, StatementNode, Type } from "../../../
 import { memberBinders } from "../../../typed/ir/steps.js";
 import { hasPart, statementsIn, withChildren } from "../../../typed/ir/visit.js";
 import type { Model } from "../../model.js";
-import { isAmong, withoutAtomicAccesses } from "../accesses.js";
+import { withoutAtomicAccesses } from "../accesses.js";
 import { type Cells, type Place, withKeys } from "../cells.js";
 import type { MemorySettings } from "../settings.js";
+import { isAmong } from "../settings.js";
 import type { ProcessStore, Store } from "../store.js";
 import { type AddedVariable, type Builder, blockOf } from "../terms.js";
 import { updated, type Write, Writes } from "./writes.js";

@@ -3,9 +3,8 @@ import type { Action, Block, Expr, Statement } from "../../../typed/ir/ir.js";
 import { withBodies } from "../../../typed/ir/steps.js";
 import { replaceStatements } from "../../../typed/ir/visit.js";
 import { slotsWrittenIn } from "../../../typed/program/program.js";
-import { type AddedVariable, Builder, blockOf } from "../../memory/terms.js";
+import { type AddedVariable, addHiddenBit, Builder, blockOf } from "../../memory/terms.js";
 import type { Model } from "../../model.js";
-import { addHiddenBit } from "../repeats.js";
 
 /*
  * A channel becomes the set of all messages ever sent: nothing is lost, and `receive` removes nothing.

@@ -1,9 +1,8 @@
 import { present } from "../../../base/present.js";
 import type { Callee, Code, Local } from "../../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
-import { INSIDE_CELL, LEAF } from "../../symmetry/labelling.js";
+import { firstMembersOf, INSIDE_CELL, LEAF } from "../../symmetry/labelling.js";
 import type { StateSymmetry } from "../../symmetry/orbits.js";
-import { firstMembersOf } from "../../symmetry/signatures.js";
 import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { Partition, Words } from "./partition.js";

@@ -4,7 +4,7 @@ import { present } from "../../../base/present.js";
 import type { Permutation } from "../../../engine/permutations.js";
 import { componentsOf, type Type } from "../../ir/ir.js";
 import type { Program } from "../../program/program.js";
-import { canonicalOrder } from "../../symmetry/labelling.js";
+import { canonicalOrder, firstMembersOf, signaturesOf } from "../../symmetry/labelling.js";
 import {
   factorial,
   type Mark,
@@ -14,7 +14,6 @@ import {
   sketchOf,
   sketchType,
 } from "../../symmetry/orbits.js";
-import { firstMembersOf, signaturesOf } from "../../symmetry/signatures.js";
 import { kindOf } from "../../values/infer-bounds.js";
 import { permute } from "../../values/permute.js";
 import {

@@ -1,5 +1,6 @@
 import { isError } from "../../../../base/diagnostic.js";
-import { type Compiler, createCompiler } from "../../../../steps/compile.js";
+import type { Compiler } from "../../../../steps/compilation.js";
+import { createCompiler } from "../../../../steps/compile.js";
 import type { Block, Expr, Model } from "../../../../typed/ir/ir.js";
 import { eachChild, eachStatement, ownExpressions } from "../../../../typed/ir/visit.js";
 import { hasCollections, sizeOf } from "../../../../typed/values/domain.js";
