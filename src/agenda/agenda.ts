@@ -72,6 +72,7 @@ export class Agenda {
       seemsEndless: false,
       isEndless: false,
       isDeciding: false,
+      isCovered: false,
       hasFailure: false,
       isShortened: false,
       longAt: LONG.generated,

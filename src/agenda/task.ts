@@ -46,6 +46,8 @@ export interface Facts {
   isEndless: boolean;
   /** The search of a variant is visibly ending, and may then decide all claims. */
   isDeciding: boolean;
+  /** The ladder has searched a variant to its end, with all claims. So renumbering will end the check. */
+  isCovered: boolean;
   /** A task has found a violation. The agenda sets this. */
   hasFailure: boolean;
   /** Its trace is short, or the searches have had their budget for a shorter one. */

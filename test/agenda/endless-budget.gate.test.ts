@@ -56,11 +56,12 @@ describe("the budget does not end", () => {
   });
 
   it("bounds that cut nothing, after which renumbering decides", async () => {
-    const model = modelOf(`spec S  channel wire of int  var round: int = 0  var heard: int = 0
+    const text = `spec S  channel wire of int  var round: int = 0  var heard: int = 0
       action Call { when wire == []  round += 1  send round to wire }
       action Hear { receive r from wire  heard := r }
-      invariant Behind: heard <= round`);
-    expect((await check(model, { ...SMALL, bounded: { messages: 5 } })).status).toBe("holds");
+      invariant Behind: heard <= round`;
+    expect((await check(modelOf(text), { ...SMALL, bounded: { messages: 5 } })).status).toBe("holds");
+    expect((await check(modelOf(`${text}  model m { bounded messages 5 }`), SMALL)).status).toBe("holds");
   });
 
   it("rising bounds", async () => {

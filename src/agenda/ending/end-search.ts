@@ -117,12 +117,11 @@ export function endAtAnswer({ model, options }: Agenda, attempts: Attempts): Tas
 }
 
 /** Stops a check that is proved endless, unless the user has said how long it takes. Any other reports, and goes on. */
-export function endAtBudget({ model, options }: Agenda): Task | undefined {
+export function endAtBudget({ model, options, facts }: Agenda): Task | undefined {
   const { maySeekBugs, tested, seconds, keeper, from, bounded, endlessBudget = ENDLESS_BUDGET } = options;
   const isPlanned = isLimited(options) || (seconds ?? keeper ?? from ?? bounded) !== undefined;
-  if (!maySeekBugs || tested || isPlanned) return undefined;
+  if (!maySeekBugs || tested || isPlanned || facts.isCovered) return undefined;
   const run = async (turn: Turn): Promise<CheckResult | undefined> => {
-    const { facts } = turn;
     const resultSoFar = () => withRemarks(turn.first.result(), turn.first.findGrowth());
     // A find gets its turns for a shorter trace.
     const isDue = (): boolean =>

@@ -83,18 +83,22 @@ export class Ladder {
       await plain.turns.finish();
       return early;
     }
-    const isCovered = (): boolean => this.#renumbered?.end === "top" && this.#coversClaims();
-    while (!plain.turns.isOver && !isCovered()) await this.takeTurn();
+    while (!plain.turns.isOver && !this.isCovered) await this.takeTurn();
     if (wanted === true) await this.close();
     // After a violation, only the usual check can say that the other claims hold.
     const { found, axes } = present(plain.latest);
     const isUncut = plain.isSingle && this.options.continue && found.exact && !found.cut && axes.length === 0;
-    if (plain.end === "top" || isCovered() || isUncut) return this.#giveWay(plain);
+    if (plain.end === "top" || this.isCovered || isUncut) return this.#giveWay(plain);
     return wanted === true ? this.#resultOf(plain) : this.#checkedPlain(plain);
   }
 
   #giveWay({ isSingle, latest }: Climb): undefined {
     if (isSingle && latest && listAxes(latest.idle).length > 0) this.options.onRung?.({ idle: latest.idle });
+  }
+
+  /** True if the variant has all claims, and no bound cuts it. */
+  get isCovered(): boolean {
+    return this.#renumbered?.end === "top" && this.#coversClaims();
   }
 
   /** A claim that the variant leaves out may fail at any number. */
