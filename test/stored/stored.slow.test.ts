@@ -192,6 +192,13 @@ it.each([
   expect(everystep(["test", ".", "--workers", "1"], { cwd: copy }).status).toBe(0);
 });
 
+it.each([
+  ["flags", "word := 0b101"],
+  ["rounds", "the spec has infinitely many states"],
+])("the run %s of bits-and-endless says `%s`", (name, text) => {
+  expect(everystep(["trace", join(here, `bits-and-endless/runs/${name}.run`)]).stdout).toContain(text);
+});
+
 describe.each(folders.filter((name) => name !== LATEST))("what is stored in %s", testStoredFiles);
 
 it("a checkpoint of c39dd7a with wrong representatives says that the search starts again, and ends with the right count", () => {
