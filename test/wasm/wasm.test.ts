@@ -27,8 +27,11 @@ describe("the encoder", () => {
   it.each([0, 1, -1, 63, 64, -64, -65, 127, 128, 2 ** 31 - 1, -(2 ** 31)])("writes the constant %i", (value) => {
     const { run: i32 } = run([], "i32", (code) => code.i32(value));
     expect(i32()).toBe(value);
-    const { run: i64 } = run([], "i64", (code) => code.i64(BigInt(value) * 2n ** 31n));
-    expect(i64()).toBe(BigInt(value) * 2n ** 31n);
+    // Each seven bits are a byte, so the same values come last after a shift by 28.
+    for (const shift of [0n, 28n, 31n]) {
+      const { run: i64 } = run([], "i64", (code) => code.i64(BigInt(value) << shift));
+      expect(i64()).toBe(BigInt(value) << shift);
+    }
   });
 
   it("writes loops, branches and locals", () => {
