@@ -8,7 +8,6 @@ import {
   type StateGraph,
   type StepperState,
 } from "everystep";
-import { cached } from "../../src/base/cached.js";
 import { present } from "../../src/base/present.js";
 import type { Outline, ProcessOutline } from "../../src/engine/outline.js";
 import { engineOf, storedEngineOf } from "../../src/explore/engine-of.js";
@@ -77,7 +76,7 @@ export async function drawGraph(
   { signal }: Context,
 ): Promise<GraphDrawing> {
   const model = await modelOf(spec);
-  const { model: drawn, growing, note } = await cached(finiteGraphs, model, () => finiteGraphOf(model));
+  const { model: drawn, growing, note } = await finiteGraphs.getOrInsertComputed(model, () => finiteGraphOf(model));
   if (drawn === undefined) return { kind: "endless", growing: present(growing[0]) };
   const isRenumbered = drawn !== model;
   const { graph, diagnostics } = await stateGraph(drawn, {

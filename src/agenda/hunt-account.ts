@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import { languageOf } from "../engine/abi/language.js";
 import type { Datum } from "../engine/datum.js";
@@ -102,13 +101,13 @@ export class HuntAccount implements Account {
     let left = SAMPLE.branches;
     for (const { model, values } of this.#sample.toReversed()) {
       if (left <= 0) break;
-      const engine = cached(engines, model, () => languageOf(model).engine(model, []));
+      const engine = engines.getOrInsertComputed(model, () => languageOf(model).engine(model, []));
       (engine.code ?? engine.actions)?.eachBlocked(engine.stateOf(values), (branch) => {
         left -= 1;
         const name = names[branch.transition];
         if (name === undefined) return;
-        const ofAction = cached(points, name, () => new Map());
-        const obstacle = cached(ofAction, branch.point, () => {
+        const ofAction = points.getOrInsertComputed(name, () => new Map());
+        const obstacle = ofAction.getOrInsertComputed(branch.point, () => {
           const { line, file, text } = branch.describe();
           return { line, file, text, count: 0, isFixed: true };
         });

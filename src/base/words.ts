@@ -1,5 +1,3 @@
-import { cached } from "./cached.js";
-
 export type End = "sender" | "receiver";
 
 /** TLA+ specs often begin each field with `m`: `msource`, `mdest`. */
@@ -31,7 +29,10 @@ export type WordGroup = keyof typeof TLA_WORDS;
 const patterns = new Map<WordGroup, RegExp>();
 
 function patternOf(group: WordGroup): RegExp {
-  return cached(patterns, group, () => new RegExp(`^(${TLA_WORDS[group].replace(/\s+/g, "|")})(e?s)?$`, "i"));
+  return patterns.getOrInsertComputed(
+    group,
+    () => new RegExp(`^(${TLA_WORDS[group].replace(/\s+/g, "|")})(e?s)?$`, "i"),
+  );
 }
 
 export function hasWord(name: string, ...groups: readonly WordGroup[]): boolean {

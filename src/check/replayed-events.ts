@@ -194,7 +194,7 @@ export abstract class ReplayedEvents<S> implements SearchListener {
   }
 
   #addEvent(key: string, event: SearchEvent): void {
-    if (!this.#events.has(key)) this.#events.set(key, event);
+    this.#events.getOrInsert(key, event);
   }
 
   /** Adds an error. `evaluate` repeats the evaluation that failed. */

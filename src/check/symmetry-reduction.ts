@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import { unlessThrown } from "../base/unless-thrown.js";
 import type { Counters, Engine, EngineFactory, Symmetry } from "../engine/engine.js";
@@ -299,7 +298,9 @@ class OrbitSearchResult<S> implements SearchResult<S> {
 
   path(number: number): readonly PathState<S>[] {
     const { representative } = this.symmetry;
-    return cached(this.#paths, number, () => unpermuted(this.#system, representative, this.#search.path(number)));
+    return this.#paths.getOrInsertComputed(number, () =>
+      unpermuted(this.#system, representative, this.#search.path(number)),
+    );
   }
 
   /** Confirms that what was found in a representative also holds in the real state that is reported for it. */

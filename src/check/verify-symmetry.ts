@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import type { Engine, Symmetry } from "../engine/engine.js";
 import type { Permutation } from "../engine/permutations.js";
@@ -149,8 +148,8 @@ class SymmetryCheck<S> {
 
   /** Many steps have the same successor, and permuting it takes longer than the step. */
   #numberOfImage(state: S, by: Permutation): number {
-    const images = cached(this.#images, by, () => new Map<number, number>());
-    return cached(images, this.#numberOf(state), () => this.#numberOf(this.#symmetry.permute(state, by)));
+    const images = this.#images.getOrInsertComputed(by, () => new Map<number, number>());
+    return images.getOrInsertComputed(this.#numberOf(state), () => this.#numberOf(this.#symmetry.permute(state, by)));
   }
 
   #isImage(states: readonly S[], images: readonly S[], by: Permutation): boolean {
@@ -184,7 +183,7 @@ class SymmetryCheck<S> {
 
   /** Compares the predicates of a property in a state, or on a step if there is a second state. */
   #hasSameAtoms(claim: number, [state, next]: [S, S?], [image, nextImage]: [S, S?], by: Permutation): boolean {
-    const property = cached(this.#properties, claim, () => this.#semantics.property(claim));
+    const property = this.#properties.getOrInsertComputed(claim, () => this.#semantics.property(claim));
     return property.atoms.every((_, atom) => {
       if (property.isStep(atom) !== (next !== undefined)) return true;
       // An atom that a simplification has removed from the formula may have no image.

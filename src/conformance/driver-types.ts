@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import { languageOf } from "../engine/abi/language.js";
 import type { Calls, Parameter, Signature } from "../engine/calls.js";
@@ -82,7 +81,7 @@ class TypeNames {
     const declared = this.#nameOf(type)?.replaceAll(".", "_");
     if (declared === undefined || !/^[a-z_]\w*$/i.test(declared)) return text;
     const name = prefix + declared + (TAKEN.test(prefix + declared) ? "Value" : "");
-    return cached(this.#texts, name, () => text) === text ? name : text;
+    return this.#texts.getOrInsert(name, text) === text ? name : text;
   }
 
   #nameOf(type: Type): string | undefined {

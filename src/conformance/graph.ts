@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import { limits } from "../base/limits.js";
 import { present } from "../base/present.js";
 import { languageOf } from "../engine/abi/language.js";
@@ -124,7 +123,9 @@ export class Graph {
   outcomes(node: Node, call: NamedCall): readonly Edge[] {
     if (node.edges.length < 16) return node.edges.filter((edge) => edge.call === call);
     return (
-      cached(this.#byCall, node, ({ edges }) => groupBy(edges, (edge) => `${edge.call.id}`)).get(`${call.id}`) ?? []
+      this.#byCall
+        .getOrInsertComputed(node, ({ edges }) => groupBy(edges, (edge) => `${edge.call.id}`))
+        .get(`${call.id}`) ?? []
     );
   }
 
@@ -136,7 +137,7 @@ export class Graph {
       const choices = this.choices(edge);
       return JSON.stringify(names.map((name) => choices.find((each) => each.name === name)));
     };
-    const groups = cached(this.#byChoices, JSON.stringify([node.id, like.call.id, names]), () =>
+    const groups = this.#byChoices.getOrInsertComputed(JSON.stringify([node.id, like.call.id, names]), () =>
       groupBy(outcomes, keyOf),
     );
     return groups.get(keyOf(like)) ?? [];
@@ -144,7 +145,7 @@ export class Graph {
 
   choices({ from, to, index }: Edge): readonly NamedValue[] {
     if (from === this.root) return this.valuesOf(to);
-    const all = cached(this.#choices, from, ({ state, edges }) => {
+    const all = this.#choices.getOrInsertComputed(from, ({ state, edges }) => {
       const branches = this.calls.branches(state);
       return edges.map(({ branch, call }) => present(branches[branch]).choices(call.name));
     });
@@ -190,7 +191,7 @@ export class Graph {
     for (const [branch, { next, fault, calls }] of this.calls.branches(node.state).entries()) {
       const { name, args } = fault === undefined ? choose(calls) : present(calls[0]);
       const values = args.map(({ value }) => value);
-      const call = cached(this.#named, name + JSON.stringify(args), () => {
+      const call = this.#named.getOrInsertComputed(name + JSON.stringify(args), () => {
         return { id: this.#named.size, name, args, text: name + this.format(() => formatArguments(values)) };
       });
       if (fault !== undefined)

@@ -1,6 +1,5 @@
 import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { cached } from "../base/cached.js";
 import { limits } from "../base/limits.js";
 import { present } from "../base/present.js";
 import { languageOf } from "../engine/abi/language.js";
@@ -104,9 +103,9 @@ function itfFormatter(graph: Graph, file: string): (path: readonly Edge[]) => Ui
 
   const stepOf = (edge: Edge): Buffer => {
     const { from, call } = edge;
-    const own = cached(parameters, call.name, parametersOf);
+    const own = parameters.getOrInsertComputed(call.name, parametersOf);
     const hasChoices = from !== root && own.length > call.args.length;
-    return cached(shared, hasChoices ? edge : call, () => {
+    return shared.getOrInsertComputed(hasChoices ? edge : call, () => {
       const picks = [...call.args, ...(hasChoices ? graph.choices(edge) : [])].reverse().map(({ name, value }) => {
         const namesakes = own.filter((each) => each.name === name);
         const [type, other] = new Set(namesakes.flatMap((each) => [each.type, ...(each.otherTypes ?? [])]));

@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import { cyclicComponents } from "../base/components.js";
 import { present } from "../base/present.js";
 import { Random } from "../search/walk/random-walk.js";
@@ -112,7 +111,7 @@ export class LongPaths {
     const length = PHASE.least * 2 ** this.#random.below(doublings + 1);
     const hasAllArguments = this.#random.chance(0.5);
     const kept = new Map<string | NamedCall, boolean>();
-    const isKept = (key: string | NamedCall): boolean => cached(kept, key, () => this.#random.chance(0.5));
+    const isKept = (key: string | NamedCall): boolean => kept.getOrInsertComputed(key, () => this.#random.chance(0.5));
     const isWanted = ({ call }: Edge): boolean =>
       isKept(call.name) && (hasAllArguments || call.args.length === 0 || isKept(call));
     return { length, isWanted };

@@ -75,8 +75,7 @@ export class Observer {
 
   #find(name: string): Observable | undefined {
     if (this.#known.size > MAX_KEPT) this.#known.clear();
-    if (!this.#known.has(name)) this.#known.set(name, this.#parse(this.#withMemberAsKey(name.normalize("NFC"))));
-    return this.#known.get(name);
+    return this.#known.getOrInsertComputed(name, () => this.#parse(this.#withMemberAsKey(name.normalize("NFC"))));
   }
 
   /** Turns `P(1).x` into `P.x[1]`, and `P(1).rpc.tries` into `P.rpc.tries[1]`. */

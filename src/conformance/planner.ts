@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import type { Edge, Node } from "./graph.js";
 
 /*
@@ -74,7 +73,7 @@ type Route = Map<Position, Edge>;
 export function* plan(root: Node, goal: Goal): Plan {
   const [certain, uncertain] = [new Map<object, Position>(), new Map<object, Position>()];
   const after = (last: Edge, isCertain: boolean): Position =>
-    cached(isCertain ? certain : uncertain, goal.after(last), () => {
+    (isCertain ? certain : uncertain).getOrInsertComputed(goal.after(last), () => {
       return new Position(last.to, isCertain, (edge) => goal.markOf(edge, last));
     });
   const follow = (position: Position, edge: Edge): Position => {

@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import { CallError } from "../node/errors.js";
 import { sanitize, truncate } from "../report/printable-text.js";
@@ -128,7 +127,7 @@ export class ProgramDriver implements Driver {
     const hasFollowed = this.#hasFollowed.get(edge.call.name);
     let follows: Answer["follows"];
     try {
-      const request = cached(this.#requests, edge, () => this.#requestFor(edge));
+      const request = this.#requests.getOrInsertComputed(edge, () => this.#requestFor(edge));
       const answer = await this.#ask(child, request);
       follows = answer.follows;
       this.#accept(answer, edge, child);

@@ -1,5 +1,4 @@
 import { isDeepStrictEqual } from "node:util";
-import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import type { Datum } from "../engine/datum.js";
 import { isSameDatum } from "../report/plain-data.js";
@@ -42,7 +41,7 @@ export class Subject {
 
   agrees({ id, state }: Node, observed: readonly Observed[]): boolean {
     return observed.every(({ of, value }) => {
-      const values = cached(this.#values, of, () => []);
+      const values = this.#values.getOrInsert(of, []);
       values[id] ??= of.valueIn(state);
       return this.observer.isSame(values[id], value, of.type);
     });
@@ -50,7 +49,7 @@ export class Subject {
 
   namesOfChoices({ from, call }: Edge): readonly string[] {
     if (from === this.graph.root) return this.observer.variables;
-    return cached(this.#choices, call.name, () => {
+    return this.#choices.getOrInsertComputed(call.name, () => {
       const own = this.graph.calls.signatures.flat().filter(({ name }) => name === call.name);
       return [...new Set(own.flatMap(({ choices }) => choices.map(({ name }) => name)))];
     });
@@ -273,7 +272,7 @@ export class Run {
     const choose = (name: string): unknown => {
       read.add(name);
       const choice = all.find((each) => each.name === name);
-      return choice && cached(values, name, () => toPlain(choice.value));
+      return choice && values.getOrInsertComputed(name, () => toPlain(choice.value));
     };
     // The branches are no property, so a driver that copies or logs its choices need not follow them.
     for (const name of names.filter((each) => each !== this.subject.graph.calls.branchChoice))

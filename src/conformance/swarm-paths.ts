@@ -1,5 +1,4 @@
 import { isDeepStrictEqual } from "node:util";
-import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import { groupBy } from "../report/plain-data.js";
 import { Random } from "../search/walk/random-walk.js";
@@ -144,7 +143,7 @@ export class SwarmPaths {
       if (goals.length > 0) return [...way, this.#draw(goals)];
       work += edges.length + way.length;
       if (work > MAX_SEARCH) break;
-      for (const edge of taken) cached(ways, edge.to, () => [...way, edge]);
+      for (const edge of taken) ways.getOrInsertComputed(edge.to, () => [...way, edge]);
     }
     return [];
   }

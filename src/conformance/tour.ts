@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import type { Edge, Graph, Node } from "./graph.js";
 import { LongPaths } from "./long-paths.js";
@@ -54,7 +53,7 @@ export class Tour {
     this.#seconds = new Int32Array(graph.edges.length);
     this.#firsts = [graph.root, ...graph.nodes].flatMap(({ edges }) => {
       const firsts = new Map<number, Edge>();
-      return edges.map((edge) => cached(firsts, edge.call.id * graph.nodes.length + edge.to.id, () => edge));
+      return edges.map((edge) => firsts.getOrInsert(edge.call.id * graph.nodes.length + edge.to.id, edge));
     });
   }
 
@@ -151,7 +150,7 @@ export class Tour {
     const isStep = (edge: Edge): boolean => edge.from !== root && this.#firstOf(edge) === edge;
     const degrees = new Map<Node, number>();
     const degreeOf = (node: Node): number => node.edges.filter(isStep).length;
-    const total = edges.filter(isStep).reduce((sum, { to }) => sum + cached(degrees, to, degreeOf), 0);
+    const total = edges.filter(isStep).reduce((sum, { to }) => sum + degrees.getOrInsertComputed(to, degreeOf), 0);
     return { total, covered: [...this.#pairs].filter((pair) => pair >= root.edges.length * edges.length).length };
   }
 

@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 /*
  * Temporal formulas in negation normal form, built from literals by `and`, `or`, `until` and its dual `release`. Equal
@@ -150,6 +149,6 @@ export class Formulas {
   }
 
   #intern(node: FormulaNode): Formula {
-    return cached(this.#numbers, JSON.stringify(node), () => this.#nodes.push(node) - 1);
+    return this.#numbers.getOrInsertComputed(JSON.stringify(node), () => this.#nodes.push(node) - 1);
   }
 }

@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import type { IdleActor, Wait } from "./result.js";
 
@@ -51,7 +50,7 @@ export function nearnessAmong(all: readonly Needs[]): (branch: Needs) => number 
     return Math.round(nearness * 1e6) + (hasPassed ? 0.5 : 0);
   };
   const rates = new Map<Needs, number>();
-  return (needs) => cached(rates, needs, () => rate(needs));
+  return (needs) => rates.getOrInsertComputed(needs, () => rate(needs));
 }
 
 function gapsOf({ owner, requirements }: Needs): ReadonlyMap<string, number> {
@@ -82,7 +81,7 @@ export class BlockedBranches {
     { needs, describe }: { readonly needs: Needs; describe(): Wait },
     { written, isSampled }: { written?(): string; readonly isSampled?: boolean | undefined } = {},
   ): void {
-    const alike = cached(this.#alike, point + JSON.stringify(needs), (): Entry[] => []);
+    const alike = this.#alike.getOrInsert(point + JSON.stringify(needs), []);
     const wait = alike.length < MAX_BRANCHES ? describe() : undefined;
     const entry = { point, needs: alike[0]?.needs ?? needs, wait, written: wait && written?.(), isSampled, rank: 0 };
     alike.push(entry);
@@ -95,8 +94,7 @@ export class BlockedBranches {
     const rated = this.#all.map((entry) => ({ entry, nearness: nearnessOf(entry.needs) }));
     const sorted = rated.sort((one, other) => other.nearness - one.nearness);
     for (const [rank, { entry }] of sorted.entries()) entry.rank = rank;
-    const byPoint = new Map<string, Entry[]>();
-    for (const entry of this.#all) cached(byPoint, entry.point, () => []).push(entry);
+    const byPoint = Map.groupBy(this.#all, (entry) => entry.point);
     return [...byPoint.values()].map(mergeBranches);
   }
 }

@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 
 /** Maps the name of a symmetric type to the new index of each of its values. Other types stay. */
@@ -70,7 +69,7 @@ export class Permutations {
     const entries = this.#types.map(
       ({ name, size }) => [name, Array.from({ length: size }, (_, member) => imageOf(name, member))] as const,
     );
-    return cached(this.#numbers, entries.join(), () => this.#all.push(new Map(entries)) - 1);
+    return this.#numbers.getOrInsertComputed(entries.join(), () => this.#all.push(new Map(entries)) - 1);
   }
 }
 

@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import type { Span } from "../base/source.js";
 import type { Datum } from "./datum.js";
 import type { Draws } from "./draws.js";
@@ -116,7 +115,7 @@ export interface Transition {
 export function writtenTransitions(all: readonly Transition[]): (Transition & { readonly copies: number[] })[] {
   const written = new Map<string | number, Transition & { readonly copies: number[] }>();
   for (const [index, { kind, name, copyOf, span }] of all.entries())
-    cached(written, copyOf ?? index, () => ({ kind, name: copyOf ?? name, span, copies: [] })).copies.push(index);
+    written.getOrInsert(copyOf ?? index, { kind, name: copyOf ?? name, span, copies: [] }).copies.push(index);
   return [...written.values()];
 }
 

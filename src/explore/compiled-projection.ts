@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import { CompiledSearch } from "../check/compiled-search.js";
 import { engineFactoryOf, languageOf } from "../engine/abi/language.js";
@@ -88,7 +87,9 @@ export async function projectCompiled(
   const examples = new Map<string, TraceStep>();
   const exampleOf = ({ from, branch, transition, actor }: ViewChange): TraceStep => {
     const key = `${transition} ${actor}`;
-    return cached(examples, key, () => engine.describeStep(present(search.path(from).at(-1)).state, branch));
+    return examples.getOrInsertComputed(key, () =>
+      engine.describeStep(present(search.path(from).at(-1)).state, branch),
+    );
   };
   for (const change of steps.values()) {
     const [from, to] = [nodeOf.get(change.before), nodeOf.get(change.after)];

@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import { engineFactoryOf } from "../engine/abi/language.js";
 import type { Engine } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
@@ -17,7 +16,7 @@ export function engineOf(model: Outline): Engine<unknown> {
 
 /** Returns the reference engine of a model, with all its claims about single states and steps. It is made once. */
 export function storedEngineOf(model: Outline): Engine<unknown> {
-  return cached(engines, model, () => {
+  return engines.getOrInsertComputed(model, () => {
     const claims = model.claims.flatMap(({ kind, linearizable }, claim) =>
       EVALUATED.includes(kind) && !linearizable ? [claim] : [],
     );

@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import type { Engine } from "../engine/engine.js";
 import { asLabelStep } from "../engine/label-step.js";
 import type { TraceStep } from "../engine/result.js";
@@ -74,7 +73,7 @@ export class GraphBuilder {
   /** Adds a step. In a projection, steps of one `kind` differ only in their actor. */
   connect(from: number, to: number, { kind, name }: StepName, sentence?: string): void {
     if (from === to) return;
-    const found = cached(this.#edges, `${from} ${to}`, () => ({
+    const found = this.#edges.getOrInsertComputed(`${from} ${to}`, () => ({
       from,
       to,
       steps: new StepNames(),

@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import type { Trace, TraceStep } from "../engine/result.js";
 import { drawSpaceTime } from "../report/messages/space-time-diagram.js";
 import { sanitize } from "../report/printable-text.js";
@@ -23,7 +22,7 @@ const accounts = new WeakMap<Trace, LazyAccounts>();
 
 /** Lists what the step that leads to a state does. */
 export function phrasesOf(trace: Trace, state: number): readonly string[] {
-  const account = cached(accounts, trace, () => lazyAccountsOf(trace, drawSpaceTime(trace)))(state);
+  const account = accounts.getOrInsertComputed(trace, () => lazyAccountsOf(trace, drawSpaceTime(trace)))(state);
   return account === undefined ? [] : formatOutcome(account);
 }
 

@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import type { ClaimKind } from "../base/claims.js";
 import type { Diagnostic } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
@@ -252,7 +251,7 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
     for (const branch of this.#engine.branches(from)) {
       const step = this.#format(() => this.#describeStep(state, from, branch));
       const key = JSON.stringify([this.#format(() => identify(step.step)), step.changes, step.state?.values]);
-      if (!distinct.has(key)) distinct.set(key, step);
+      distinct.getOrInsert(key, step);
     }
     return [...distinct.values()];
   }
@@ -346,7 +345,7 @@ class EngineStepper<M extends Outline, S> implements Stepper<M> {
   }
 
   #stateOf(state: StepperState): S {
-    return cached(this.#states, state, () => this.#engine.stateOf(state.values));
+    return this.#states.getOrInsertComputed(state, () => this.#engine.stateOf(state.values));
   }
 
   #describePath(path: Path<S>): { readonly start: StepperState; readonly steps: readonly StepperStep[] } {

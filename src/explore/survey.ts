@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import { OutOfWork, withinUnits } from "../base/meter.js";
 import { unlessThrown } from "../base/unless-thrown.js";
 import type { Datum } from "../engine/datum.js";
@@ -19,7 +18,7 @@ const surveys = new WeakMap<Outline, readonly SpaceTimeDiagram[]>();
 
 /** Returns the diagrams of a few walks, always the same. They have the messages and actors that a short trace lacks. */
 export function surveyOf(model: Outline): readonly SpaceTimeDiagram[] {
-  return cached(surveys, model, () => {
+  return surveys.getOrInsertComputed(model, () => {
     const [stepper, policy] = [createStepper(model), uniform(new Random(1))];
     let branches = 0;
     const stepsAfter = ({ state }: Pick<StepperStep, "state">): readonly StepperStep[] => {

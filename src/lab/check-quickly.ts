@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import type { Decided } from "../check/decide/decision.js";
 import { checkPlainly } from "../check/decide/plain-check.js";
 import type { CheckOptions } from "../check/options.js";
@@ -14,7 +13,7 @@ const largeModels = new WeakMap<Lab, Set<string | undefined>>();
 
 /** Checks a model of a lab with the engine that is likely to be faster. Both engines give the same result. */
 export async function checkQuickly(lab: Lab, model: Model, options: () => CheckOptions): Promise<Decided<CheckResult>> {
-  const large = cached(largeModels, lab, () => new Set());
+  const large = largeModels.getOrInsertComputed(lab, () => new Set());
   const name = model.chosen?.name;
   const { engine, seconds = SMALL.seconds } = options();
   // The limits of a small search would also end its search with half ticks.

@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import type { Diagnostic } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
 import type { Source } from "../base/source.js";
@@ -66,7 +65,7 @@ export async function gradeAnswer(given: Lab, file: Source, options: GradeOption
   const taken = takeAnswer(given, file);
   const { ignored } = taken;
   if ("diagnostics" in taken) return { ...invalid(taken.diagnostics), ignored };
-  const known = cached(rightAnswers, given, () => new Map<string, Verdict>());
+  const known = rightAnswers.getOrInsertComputed(given, () => new Map<string, Verdict>());
   const key = JSON.stringify([...taken.written, ...taken.helpers].map(({ span }) => taken.source.slice(span)));
   const verdict = known.get(key) ?? (await new Grading(given, insertAnswer(given, taken), options).run());
   if (verdict.status === "right" && options.remarks !== false) known.set(key, verdict);
@@ -166,7 +165,7 @@ class Grading {
   /** Returns undefined at a limit. */
   async #remarksOfSolution(name: string, values: Case): Promise<readonly Remark[] | undefined> {
     const { lab } = this.answered;
-    const known = cached(solutionRemarks, lab, () => new Map<string, readonly Remark[]>());
+    const known = solutionRemarks.getOrInsertComputed(lab, () => new Map<string, readonly Remark[]>());
     if (known.has(name)) return known.get(name);
     const { model } = solutionOf(lab)({ model: name, constants: constantsOf(values) });
     if (model === undefined) return [];
@@ -227,7 +226,7 @@ class Grading {
     if (gap !== undefined) return this.#wrong(`the check is undecided, because ${gap.reason}`, undefined);
 
     const suspect = suspectFindings(result);
-    const known = cached(solutionFindings, lab, () => new Map<Case, readonly Remark[]>());
+    const known = solutionFindings.getOrInsertComputed(lab, () => new Map<Case, readonly Remark[]>());
     const solution = suspect.length > 0 && !known.has(values) && input().solution?.model;
     if (solution) {
       const own = await checkQuickly(this.given, solution, () => ({ ...this.#remaining(), continue: true }));
@@ -265,7 +264,7 @@ class Grading {
 const solutions = new WeakMap<Lab, Compiler>();
 
 function solutionOf(lab: Lab): Compiler {
-  return cached(solutions, lab, () => createTreeCompiler(lab.spec, lab.source, lab.read));
+  return solutions.getOrInsertComputed(lab, () => createTreeCompiler(lab.spec, lab.source, lab.read));
 }
 
 function invalid(diagnostics: readonly Diagnostic[]): Verdict {

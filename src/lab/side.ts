@@ -57,7 +57,7 @@ export class Side {
     const found = new Map<string, PathState<State>>();
     const add = (state: State, branch: number): boolean => {
       const key = this.keyOf(state);
-      if (!found.has(key)) found.set(key, { state, branch });
+      found.getOrInsert(key, { state, branch });
       return mayContinue();
     };
     visitBranches(this.engine.system, from, add, () => mayContinue());

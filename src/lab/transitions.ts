@@ -23,8 +23,7 @@ export function transitionsOf(model: Model, numbers: Map<string, number>): Reado
     for (const [from, state] of reached) {
       if (state !== undefined && !isInConstraints(state, side.engine.system)) continue;
       for (const [key, next] of side.successors(state, () => ++branches <= MAX_TRANSITIONS)) {
-        const to = numbers.get(key) ?? numbers.size;
-        numbers.set(key, to);
+        const to = numbers.getOrInsert(key, numbers.size);
         reached.set(to, next.state);
         if (to !== from) transitions.add(`${from} ${to}`);
       }

@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import type { Formula, Formulas, Literal } from "../engine/ltl.js";
 
 /*
@@ -55,13 +54,13 @@ export function automatonOf(formula: Formula, formulas: Formulas, maxEffort = Nu
   const known = new Map<string, number>();
   const numbersOf = (obligations: readonly Formula[]): number[] =>
     coverOf(obligations, formulas, spend).map((branch) =>
-      cached(known, keyOf(branch), () => alternatives.push(branch) - 1),
+      known.getOrInsertComputed(keyOf(branch), () => alternatives.push(branch) - 1),
     );
   const covers = new Map<string, readonly number[]>();
   const initial = numbersOf([formula]);
   const nodes: AutomatonNode[] = [];
   for (const branch of alternatives) {
-    const next = cached(covers, branch.next.join(), () => numbersOf(branch.next));
+    const next = covers.getOrInsertComputed(branch.next.join(), () => numbersOf(branch.next));
     const literals = branch.literals.map((each) => literalOf(each, formulas));
     nodes.push({
       states: literals.filter(({ about }) => about === "state"),

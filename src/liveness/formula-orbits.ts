@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import type { Formula, Formulas } from "../engine/ltl.js";
 import { isOfStates } from "./persistence.js";
 
@@ -71,7 +70,7 @@ function beginOrbit(formula: Formula, atoms: readonly number[], permuteAtom: Act
   const numbers = new Map([[atoms.join(), 0]]);
   const permuteInstance = memoize((instance, permutation) => {
     const images = (instances[instance] ?? []).map((atom) => permuteAtom(atom, permutation));
-    return cached(numbers, images.join(), () => instances.push(images) - 1);
+    return numbers.getOrInsertComputed(images.join(), () => instances.push(images) - 1);
   });
   return { formula, atoms, instances, permuteInstance };
 }

@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import type { Formula, FormulaNode, Formulas } from "../engine/ltl.js";
 import type { PredicateTable } from "./product.js";
 import { isValid } from "./refute.js";
@@ -109,7 +108,7 @@ export function isImmediate(formula: Formula, formulas: Formulas, graph: States,
       case "until":
         return isImmediateIn(node.right, state);
       case "release":
-        return cached(everywhere, node.right, isEverywhere);
+        return everywhere.getOrInsertComputed(node.right, isEverywhere);
     }
   }
 

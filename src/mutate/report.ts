@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import type { Source } from "../base/source.js";
 import { groupDigits, joinBlocks, joinWords, pluralize } from "../report/phrases.js";
 import { formatTable, sanitize, truncate } from "../report/printable-text.js";
@@ -89,7 +88,7 @@ export function formatMutationReport(report: MutationReport, style: Style): stri
       const { line, column } = changed.position(mutant.focus.start);
       const code = truncate(sanitize(changed.line(line).trim()), MAX_CODE);
       const place = `${sanitize(changed.name)}:${line}`;
-      const block = cached(lines, place, () => [`${style.place(place)}: ${code}`]);
+      const block = lines.getOrInsertComputed(place, () => [`${style.place(place)}: ${code}`]);
       block.push(
         `  ${style.faint(`column ${column}:`)} ${style.strong(sanitize(mutant.description))} (${sanitize(note)})`,
       );
@@ -145,7 +144,7 @@ function equivalentBlocks(report: MutationReport, style: Style): readonly (reado
   const places = new Map<string, number[]>();
   for (const mutant of mutants) {
     const source = sourceOf(mutant, report);
-    cached(places, `${mutant.within}, at ${source.name}`, () => []).push(source.lineOf(mutant.focus.start));
+    places.getOrInsert(`${mutant.within}, at ${source.name}`, []).push(source.lineOf(mutant.focus.start));
   }
   const rows = [...places].map(([place, lines]) => [
     groupDigits(lines.length),

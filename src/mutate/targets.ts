@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import type { ResolvedSpec } from "../steps/names/symbols.js";
 import type * as ast from "../steps/syntax/ast.js";
 import {
@@ -22,7 +21,7 @@ export function claimsByDefinition(resolved: ResolvedSpec): ReadonlyMap<ast.Decl
   const claims = new Map<ast.Declaration, string[]>();
   for (const claim of resolved.spec.declarations) {
     if (claim.kind !== "claim" && claim.kind !== "refines" && claim.kind !== "linearizable") continue;
-    for (const used of withUsed([claim], resolved, () => true)) cached(claims, used, () => []).push(claim.name.text);
+    for (const used of withUsed([claim], resolved, () => true)) claims.getOrInsert(used, []).push(claim.name.text);
   }
   return claims;
 }

@@ -58,7 +58,7 @@ export function readWithin(memory: number | undefined, read: ReadText, onLarge?:
   let observe: (() => void) | undefined;
   const readFitting = (path: string): string => {
     const text = read(path);
-    if (!files.has(path)) files.set(path, { path, text });
+    files.getOrInsert(path, { path, text });
     const all = [...files.values()].sort((one, other) => other.text.length - one.text.length);
     const size = all.reduce((sum, file) => sum + file.text.length, 0);
     if (size < SMALL_SPEC) return text;

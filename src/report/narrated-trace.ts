@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import type { Datum } from "../engine/datum.js";
 import type { ShowLine, Trace, TraceState, TraceVariable } from "../engine/result.js";
 import { isInScope } from "../engine/scopes.js";
@@ -27,7 +26,7 @@ export function findLoopCounters(trace: Trace, causes: readonly { readonly text:
   const visited = new Map<string, Set<string | undefined>>();
   const moves = trace.states.flatMap(({ step, values }, at) => {
     if (step?.kind !== "label") return [];
-    const labels = cached(visited, formatActor(step), () => new Set()).add(step.from);
+    const labels = visited.getOrInsertComputed(formatActor(step), () => new Set()).add(step.from);
     // A restart repeats labels without a loop, and a procedure assigns results and `var` parameters.
     if (step.isCrash) labels.clear();
     const isInProcedure = step.from?.includes(".");

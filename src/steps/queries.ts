@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import type { Diagnostic } from "../base/diagnostic.js";
 import { present } from "../base/present.js";
 import type { Query } from "../engine/engine.js";
@@ -27,7 +26,7 @@ export class QueryCompiler {
   /** A condition has to be true or false. */
   compile(text: string, kind: "value" | "condition"): CompiledQuery {
     const key = `${kind} ${text}`;
-    return cached(this.#compiled, key, () =>
+    return this.#compiled.getOrInsertComputed(key, () =>
       this.#compile(text, kind === "value" ? compileQueries : compileConditions),
     );
   }

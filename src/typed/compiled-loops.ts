@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import { present } from "../base/present.js";
 import { NODE_HEADER, WORD_COUNT } from "../engine/abi/heap-layout.js";
 import type { Nodes } from "../engine/abi/stored-layout.js";
@@ -34,8 +33,8 @@ const loopsByProgram = new WeakMap<Program, Map<Expr, Loop>>();
 /** See `Program.evaluateCompiled`. */
 export function evaluateCompiled(expr: Expr, at: Evaluation): Value | undefined {
   const { program, environment } = at;
-  const loops = cached(loopsByProgram, program, () => new Map<Expr, Loop>());
-  const { names, slots, runners } = cached(loops, expr, (): Loop => {
+  const loops = loopsByProgram.getOrInsertComputed(program, () => new Map<Expr, Loop>());
+  const { names, slots, runners } = loops.getOrInsertComputed(expr, (): Loop => {
     return { names: freeNamesIn(expr), slots: slotsReadBy(expr, program.model), runners: new Map() };
   });
   const values = names.map(({ number }) => environment[number]);
@@ -47,7 +46,7 @@ export function evaluateCompiled(expr: Expr, at: Evaluation): Value | undefined 
   const key = JSON.stringify(given.map(({ type }) => type));
   if (!runners.has(key) && runners.size >= MAX_MODULES) return undefined;
   try {
-    const runner = cached(runners, key, () => new Runner(compileExpression(expr, given, program)));
+    const runner = runners.getOrInsertComputed(key, () => new Runner(compileExpression(expr, given, program)));
     if (runner?.isFull) runners.delete(key);
     return runner?.run(values, slots, at);
   } catch (error) {
@@ -121,8 +120,8 @@ class Runner implements Nodes {
 
   #imageOf(value: Value, type: Type): bigint {
     if (typeof value !== "object" || value === null) return imageOf(value, type, this);
-    const images = cached(this.#images, type, () => new WeakMap<object, bigint>());
-    return cached(images, value, () => imageOf(value, type, this));
+    const images = this.#images.getOrInsertComputed(type, () => new WeakMap<object, bigint>());
+    return images.getOrInsertComputed(value, () => imageOf(value, type, this));
   }
 
   #write({ address, words }: Omit<Cell, "type">, image: bigint): void {

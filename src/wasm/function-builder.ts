@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import { Bytes } from "./bytes.js";
 import {
   type Atomic,
@@ -103,7 +102,7 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
 
   /** Frees locals for reuse by `local`. */
   release(...locals: readonly Local[]): this {
-    for (const local of locals) cached(this.#free, local.type, () => []).push(local);
+    for (const local of locals) this.#free.getOrInsert(local.type, []).push(local);
     return this;
   }
 

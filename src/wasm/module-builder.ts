@@ -1,4 +1,3 @@
-import { cached } from "../base/cached.js";
 import { Bytes } from "./bytes.js";
 import { type Callee, Code, type Global } from "./function-builder.js";
 import { type ValueType, valueTypes } from "./opcodes.js";
@@ -140,7 +139,7 @@ export class Module {
 
   #indexOfType(signature: Signature): number {
     const key = `${signature.parameters.join()}>${signature.results.join()}`;
-    return cached(this.#types, key, () => this.#signatures.push(signature) - 1);
+    return this.#types.getOrInsertComputed(key, () => this.#signatures.push(signature) - 1);
   }
 }
 

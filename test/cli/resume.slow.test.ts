@@ -3,7 +3,6 @@ import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, it } from "vitest";
-import { cached } from "../../src/base/cached.js";
 import { builtCommand, everystep } from "../support/command.js";
 import { IMPATIENT_SUPERVISOR, usePatientSupervisor, usePreload } from "../support/command-clock.js";
 import { folderWith, light, long } from "./specs.js";
@@ -67,7 +66,7 @@ const checks = new Map<string, { readonly whole: object; readonly time: number }
 
 /** Returns the result of a check that runs to its end, and its milliseconds. */
 function uninterrupted(spec: string) {
-  return cached(checks, spec, () => {
+  return checks.getOrInsertComputed(spec, () => {
     const begun = performance.now();
     const { stdout } = everystep(["check", "a.steps", ...asJson], { cwd: folderWith({ "a.steps": spec }) });
     return { whole: result(stdout), time: performance.now() - begun };

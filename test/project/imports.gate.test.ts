@@ -1,7 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { cached } from "../../src/base/cached.js";
 import { root, run } from "../support/command.js";
 import { projectFiles, temporaryFolder } from "../support/files.js";
 import { chainsTo, forbidden, importedFiles, importsOf, withoutComments, withoutTypeImports } from "./import-rules.js";
@@ -127,7 +126,8 @@ describe("by any chain of imports", () => {
   function importsIn(textOf: (file: string) => string): (file: string) => readonly string[] {
     const known = new Map<string, readonly string[]>();
     // The generated parser imports only Ohm.
-    return (file) => cached(known, file, () => (file.includes("/generated/") ? [] : importedFiles(file, textOf(file))));
+    return (file) =>
+      known.getOrInsertComputed(file, () => (file.includes("/generated/") ? [] : importedFiles(file, textOf(file))));
   }
   const named = importsIn(read);
   const loaded = importsIn((file) => withoutTypeImports(read(file)));

@@ -1,4 +1,3 @@
-import { cached } from "../../src/base/cached.js";
 import { present } from "../../src/base/present.js";
 import { Source } from "../../src/base/source.js";
 import { Random } from "../../src/search/walk/random-walk.js";
@@ -28,7 +27,7 @@ export function shuffle(original: string, seed: number): Shuffled {
   };
   const names = new Map<string, string>();
   const letters = () => Array.from({ length: 1 + random.below(12) }, () => (10 + random.below(26)).toString(36));
-  const text = rename(original, (name) => cached(names, name, () => `${letters().join("")}${names.size}`));
+  const text = rename(original, (name) => names.getOrInsertComputed(name, () => `${letters().join("")}${names.size}`));
   const newName = (name: string): string => (name === "deadlock" ? name : present(names.get(name)));
   const textOf = ({ span }: ast.Node): string => text.slice(span.start, span.end);
 

@@ -1,6 +1,5 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
-import { cached } from "../../src/base/cached.js";
 import { expectsOnlyProofs } from "../../src/check/expectations.js";
 import { type CheckResult, check, compareExpectations, type ExpectationOutcome } from "../../src/index.js";
 import type { Compilation } from "../../src/steps/compilation.js";
@@ -31,7 +30,9 @@ const compilers = new Map<string, ReturnType<typeof createCompiler>>();
 
 /** Compiles a spec of the project. Each file is parsed once for all its models and all tests. */
 export function compileSpec(file: string, model?: string): Compilation {
-  return cached(compilers, file, () => createCompiler(textOf(file), { name: file, read: readerFor(file) }))({ model });
+  return compilers.getOrInsertComputed(file, () => createCompiler(textOf(file), { name: file, read: readerFor(file) }))(
+    { model },
+  );
 }
 
 /** Each model of each file, except those that expect only proofs: their search may never end. */

@@ -1,6 +1,5 @@
 import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
-import { cached } from "../../src/base/cached.js";
 import { present } from "../../src/base/present.js";
 import { Source } from "../../src/base/source.js";
 import type { Outline } from "../../src/engine/outline.js";
@@ -43,7 +42,7 @@ const traces = new Map<string, Promise<readonly SpecTrace[]>>();
 
 /** Returns a seeded random walk, and a counterexample if the spec has a failing model and a short search finds one. */
 export function tracesOf(file: string): Promise<readonly SpecTrace[]> {
-  return cached(traces, file, async (): Promise<readonly SpecTrace[]> => {
+  return traces.getOrInsertComputed(file, async (): Promise<readonly SpecTrace[]> => {
     const { model, claims } = chooseModel(file);
     const walk: SpecTrace = { kind: "walk", model, trace: walkRandomly(model) };
     if (claims?.length === 0) return [walk];
@@ -58,7 +57,7 @@ export function tracesOf(file: string): Promise<readonly SpecTrace[]> {
 const trees = new Map<string, Parsed>();
 
 function treeOf(file: string) {
-  return present(cached(trees, file, () => parse(new Source(file, textOf(file)))).spec);
+  return present(trees.getOrInsertComputed(file, () => parse(new Source(file, textOf(file)))).spec);
 }
 
 /** Compiles a model with more declarations, and parses only these. */

@@ -1,5 +1,4 @@
 import type { Causality, TraceStep } from "everystep";
-import { cached } from "../../../src/base/cached.js";
 import { isOfMemory } from "../../../src/engine/memory/buffers.js";
 import { laneFinder } from "../../../src/report/messages/space-time-diagram.js";
 import { keysOf } from "../../../src/report/untyped-values.js";
@@ -53,7 +52,7 @@ export function coloursOfColumns({ columns, events }: Columns, walk: Steps, view
 const finders = new WeakMap<Steps["steps"], (step: TraceStep) => string>();
 
 function listParticipants(walk: Steps, view: Names) {
-  const nameOf = cached(finders, walk.steps, () => {
+  const nameOf = finders.getOrInsertComputed(walk.steps, () => {
     // Further steps get their lanes without regard to the others.
     const later = walk.steps.slice(0, MAX_DRAWN_STEPS).flatMap(({ step, state }) => (state ? { ...state, step } : []));
     return laneFinder({ variables: view.variables, states: [{ ...walk.start, step: undefined }, ...later] });

@@ -1,5 +1,4 @@
 import { expect } from "vitest";
-import { cached } from "../../../src/base/cached.js";
 import { present } from "../../../src/base/present.js";
 import { otherFiles } from "../../../src/steps/syntax/spec-graph.js";
 import { projectFiles } from "../../../test/support/files.js";
@@ -34,7 +33,7 @@ export async function expectStatedFailures(folder: "examples" | "specs"): Promis
   const failures = new Map<string, Promise<string | undefined>>();
   const shown = new Set<string>();
   for (const { page, words, target, output } of links) {
-    const failure = await cached(failures, target, () => firstFailureOf(target));
+    const failure = await failures.getOrInsertComputed(target, () => firstFailureOf(target));
     if (failure !== undefined && !output?.includes(failure)) shown.add([page, words, target, failure].join("\t"));
   }
   const rows = textOf("explorer/test/verdicts/links.tsv").split(/\r?\n/);

@@ -1,5 +1,4 @@
 import type { StepperStep } from "everystep";
-import { cached } from "../../../src/base/cached.js";
 import { present } from "../../../src/base/present.js";
 import { describeStart } from "../../../src/check/outcome/trace.js";
 import { asLabelStep } from "../../../src/engine/label-step.js";
@@ -122,8 +121,8 @@ function checkGame(stepper: Stepper, claims: GameClaims, walk: Walk): Result {
 
 /** A walk can also begin in a counterexample to induction. */
 function doubtAboutStart(model: Outline, { start }: Walk): string | undefined {
-  const known = cached(doubtsByStart, model, () => new Map());
-  return cached(known, JSON.stringify(start.values), (json) => ({ doubt: searchStart(model, json) })).doubt;
+  const known = doubtsByStart.getOrInsertComputed(model, () => new Map());
+  return known.getOrInsertComputed(JSON.stringify(start.values), (json) => ({ doubt: searchStart(model, json) })).doubt;
 }
 
 function searchStart(model: Outline, json: string): string | undefined {

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { meter, OutOfWork, withinUnits } from "../../base/meter.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
 import { startClock } from "../../check/clock.js";
@@ -125,7 +124,9 @@ const plainModels = new WeakMap<Outline, Outline>();
 function modelsToWalk(model: Outline, { claims }: CheckResult): readonly Outline[] {
   const hasMonitor = claims.some(({ linearizable, status }) => linearizable && status !== "not selected");
   const hasOthers = claims.some(({ linearizable, status }) => !linearizable && status === "undecided");
-  return hasMonitor && hasOthers ? [model, cached(plainModels, model, () => withoutLinearizable(model))] : [model];
+  return hasMonitor && hasOthers
+    ? [model, plainModels.getOrInsertComputed(model, () => withoutLinearizable(model))]
+    : [model];
 }
 
 export function prepareWalkers(given: Outline, options: WalkOptions) {
@@ -148,7 +149,7 @@ export async function walk(given: Outline, result: CheckResult, options: WalkOpt
   const { signal, seconds = Infinity, batch, walkers = new Map<Outline, Walkers>() } = options;
   const clock = startClock({});
   const isOver = (limit: number): boolean => signal?.aborted === true || clock.elapsed() >= limit;
-  const prepared = cached(walkers, given, () => prepareWalkers(given, options));
+  const prepared = walkers.getOrInsertComputed(given, () => prepareWalkers(given, options));
   const { partial, model, claims, engine, code, compiled, fast } = prepared;
   const guard = Math.max(MIN_GUARD_SECONDS, RUNS_AFTER_CUT * result.seconds);
   const isGuarded = compiled === undefined && result.language !== "tla";

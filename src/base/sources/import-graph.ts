@@ -1,4 +1,3 @@
-import { cached } from "../cached.js";
 import { CallError, exceedsMemory, FILE_NOT_FOUND } from "../call-error.js";
 import type { Span } from "../source.js";
 import { resolvePath } from "./paths.js";
@@ -61,7 +60,7 @@ export function importGraph<R extends Reference>(
   const fileAt = (path: string, content: () => Pick<GraphFile, "text" | "problem">) => {
     const name = resolvePath(root.name, path);
     const key = files?.identify?.(path) ?? name;
-    return cached(found, key, () => ({ key, path, name, ...content(), edges: [] }));
+    return found.getOrInsertComputed(key, () => ({ key, path, name, ...content(), edges: [] }));
   };
   const found = new Map<string, GraphFile<R> & { readonly edges: Edge<R>[] }>();
   const rootPath = resolvePath("", root.path ?? root.name.replace(/^.*[/\\]/s, ""));

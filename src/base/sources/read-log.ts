@@ -40,8 +40,7 @@ export class ReadLog implements Files {
 
   identify(path: string): string {
     const key = this.host?.identify?.(path) ?? resolvePath(this.name, path);
-    const first = this.#firstPaths.get(key) ?? path;
-    this.#firstPaths.set(key, first);
+    const first = this.#firstPaths.getOrInsert(key, path);
     if (first !== path) this.#store({ path, sameAs: first });
     return first;
   }

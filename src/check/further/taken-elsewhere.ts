@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { isFairTo } from "../../engine/finding.js";
 import type { Outline } from "../../engine/outline.js";
 import { listRemarks, type Remark, replaceRemarks, subjectOf } from "../../engine/remark.js";
@@ -26,7 +25,7 @@ export async function withoutTakenElsewhere(
     const idle = findings.flatMap((each) => untakenStepOf(each) ?? []);
     // A model that takes no step at all shows nothing.
     if (idle.length === 0 || result.counts.steps === 0) break;
-    const taken = await cached(takenSteps, other, () => listTakenSteps(other(), options));
+    const taken = await takenSteps.getOrInsertComputed(other, () => listTakenSteps(other(), options));
     const accepted = idle.filter((name) => taken.includes(name));
     findings = findings.filter(
       (each) => !accepted.some((name) => untakenStepOf(each) === name || isFairTo(each, name)),

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { closureOf } from "../../base/closure.js";
 import { languageOf } from "../../engine/abi/language.js";
 import type { StepTerms, TermKind } from "../../engine/language.js";
@@ -50,7 +49,7 @@ const NOTHING: Summary = {
 const known = new WeakMap<Outline, Limits>();
 
 export function limitsOf(model: Outline): Limits {
-  return cached(known, model, () => collectLimits(languageOf(model).stepTerms(model), model));
+  return known.getOrInsertComputed(model, () => collectLimits(languageOf(model).stepTerms(model), model));
 }
 
 /**
@@ -80,7 +79,7 @@ function collectLimits<T>(terms: StepTerms<T>, model: Outline): Limits {
   const numbers: number[] = [];
   const summaries = new Map<T, Summary>();
   const summarise = (term: T): Summary =>
-    cached(summaries, term, () => {
+    summaries.getOrInsertComputed(term, () => {
       // A recursion finds this.
       summaries.set(term, NOTHING);
       const { kind, name, operands, body } = terms.describe(term);

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Span } from "../../base/source.js";
 import { languageOf } from "../../engine/abi/language.js";
 import { type Datum, partsOf } from "../../engine/datum.js";
@@ -114,7 +113,7 @@ const starts = new WeakMap<Outline, Start>();
 
 /** Returns the first initial state, and what else the bounds of parts need. */
 function startOf(model: Outline): Start {
-  return cached(starts, model, () => {
+  return starts.getOrInsertComputed(model, () => {
     const language = languageOf(model);
     const engine = language.engine(model, []);
     const first =
@@ -141,7 +140,7 @@ export function lastNameOf({ path, name }: Pick<VariablePart, "path" | "name">):
 /** Returns the value of a constant expression, if it is a number. */
 export function numberOf(text: string, model: Outline): readonly number[] {
   const { engine, state, numbers } = startOf(model);
-  return cached(numbers, text, () => {
+  return numbers.getOrInsertComputed(text, () => {
     if (/^\d+$/.test(text)) return [Number(text)];
     const query = state === undefined ? undefined : engine.query(text, "value");
     const result = query && "valueIn" in query ? query.valueIn(state) : undefined;

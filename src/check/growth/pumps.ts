@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { type Datum, partsOf } from "../../engine/datum.js";
 import type { Engine } from "../../engine/engine.js";
@@ -45,7 +44,7 @@ export function notePumps<S>(engine: Engine<S>, runs: readonly Run[]): readonly 
   const countsOf = (state: readonly Datum[]): string => counters.map(({ slot }) => state[slot]).join();
   const stretches = new Map<string, (readonly Datum[])[]>();
   for (const [at, run] of runs.entries())
-    for (const state of run) cached(stretches, `${at} ${countsOf(state)}`, () => []).push(state);
+    for (const state of run) stretches.getOrInsert(`${at} ${countsOf(state)}`, []).push(state);
   const pumped = new Set([...stretches.values()].flatMap((run) => findPumped(open, run, restOf)));
   return open
     .filter((part) => pumped.has(part))
@@ -66,7 +65,7 @@ function findPumped(open: readonly VariablePart[], run: Run, restOf: (state: Run
   const alike = new Map<string, (readonly Tally[])[]>();
   const risen = open.map(() => new Set<string>());
   for (const [at, later] of tallies.entries()) {
-    const candidates = cached(alike, restOf(present(run[at])), () => []);
+    const candidates = alike.getOrInsert(restOf(present(run[at])), []);
     const earlier = candidates.findLast((each) => each.every((tally, part) => covers(present(later[part]), tally)));
     for (const [part, tally] of earlier?.entries() ?? [])
       for (const [entry, count] of present(later[part])) if (count > (tally.get(entry) ?? 0)) risen[part]?.add(entry);

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { combine } from "../../engine/abi/value-tree.js";
 import { isMember } from "../../engine/branch-origin.js";
@@ -121,7 +120,7 @@ export class FairRuns<S> {
     const visits = new Map<RunState<S>, number[]>();
     for (let repeats = 0; repeats < MAX_REPEATS;) {
       const [last, at] = [present(path.at(-1)), path.length - 1];
-      const earlier = cached(visits, last, () => []);
+      const earlier = visits.getOrInsert(last, []);
       const starts = earlier.length === 0 ? [at] : (++repeats & (repeats - 1)) === 0 ? earlier.toReversed() : [];
       const start = starts.find((start) => graph.seemsHang({ states: path, start }, claims));
       if (start !== undefined) return { states: path, start };

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
 import { languageOf } from "../../engine/abi/language.js";
@@ -64,13 +63,13 @@ export class HangJudge<S> {
   }
 
   propertyOf(claim: number): Property<S> {
-    return cached(this.#properties, claim, () => this.semantics.property(claim));
+    return this.#properties.getOrInsertComputed(claim, () => this.semantics.property(claim));
   }
 
   /** Returns the predicates of states that the property itself reads. Those of TLA+ include the fairness too. */
   stateAtomsOf(claim: number): readonly number[] {
     const { conjuncts, formulas } = this.propertyOf(claim);
-    return cached(this.#atoms, claim, () => [
+    return this.#atoms.getOrInsertComputed(claim, () => [
       ...new Set(conjuncts.flatMap(({ formula }) => stateAtomsIn(formula, formulas))),
     ]);
   }
@@ -88,7 +87,7 @@ export class HangJudge<S> {
         return property.truth(atom, state, next);
       };
       return next === undefined
-        ? cached(this.#knownOf(state).truths, present(property.atoms[atom]), evaluate)
+        ? this.#knownOf(state).truths.getOrInsertComputed(present(property.atoms[atom]), evaluate)
         : evaluate();
     };
   }
@@ -187,7 +186,7 @@ export class HangJudge<S> {
   }
 
   #knownOf(state: S): Known<S> {
-    return cached(this.#known, state as object, () => ({ truths: new Map() }));
+    return this.#known.getOrInsertComputed(state as object, () => ({ truths: new Map() }));
   }
 
   /** Asks the constraints about the successor itself, because an action constraint marks that. */

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { FAULT, TRUE } from "../../engine/abi/abi.js";
 import { Unsupported } from "../../engine/abi/unsupported.js";
@@ -87,7 +86,7 @@ export class RunGraph<S> {
 
   nodeOf(words: Uint32Array): RunState<S> {
     const key = keyOfState(words);
-    return cached(this.#nodes, key, () => ({ words: words.slice(), key, isInside: true }));
+    return this.#nodes.getOrInsertComputed(key, () => ({ words: words.slice(), key, isInside: true }));
   }
 
   stateOf(node: RunState<S>): S {
@@ -192,7 +191,7 @@ export class RunGraph<S> {
     const cycle = loop.states.slice(loop.start);
     const hash = cycle.reduce((sum, { key }) => (sum + key) % 2 ** 52, 0);
     const ask = () => this.judge.mayBeFair(claim, { states: cycle.map((node) => this.stateOf(node)), start: 0 });
-    return cached(this.#verdicts, hash, ask);
+    return this.#verdicts.getOrInsertComputed(hash, ask);
   }
 
   /** A group counts as enabled only if that is certain, and as taken if it may be. */
@@ -207,7 +206,7 @@ export class RunGraph<S> {
       for (const step of steps) {
         const { always, sometimes } = this.guessOf(node, step);
         if (always.length > 0 && start === states.length - 1) return false;
-        for (const group of always) cached(enabled, group, () => new Set()).add(node);
+        for (const group of always) enabled.getOrInsertComputed(group, () => new Set()).add(node);
         if (step.next === states[start + at + 1]) for (const group of sometimes) taken.add(group);
       }
     }

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { takeVaried } from "../../base/take-varied.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
@@ -89,7 +88,7 @@ export function findIdleActors<S>(
 
 function firstOfEach<T>(all: readonly T[], count: number, keyOf: (each: T) => string): readonly T[] {
   const alike = new Map<string, T[]>();
-  return all.filter((each) => cached(alike, keyOf(each), () => []).push(each) <= count);
+  return all.filter((each) => alike.getOrInsert(keyOf(each), []).push(each) <= count);
 }
 
 /** Leaves out instances such as `Send(1, 1)`, which no state enables. One stays if constants turn off its action. */
@@ -187,8 +186,8 @@ function describeWaits<S>(engine: Engine<S>, { start, states }: Cycle<S>, listed
       // A guard after a choice only selects among the values.
       return cause !== "branch" || reason !== "false" || step.bindings.every(({ name }) => name === "self");
     };
-    if (cached(isListed, `${actorKeyOf(own)} ${point}`, mayList))
-      cached(waits, actor, () => new BlockedBranches()).add(point, branch);
+    if (isListed.getOrInsertComputed(`${actorKeyOf(own)} ${point}`, mayList))
+      waits.getOrInsertComputed(actor, () => new BlockedBranches()).add(point, branch);
   };
   const waiting = listed.filter(({ actor, cause, state }) => cause === "branch" || !actor.enabled.has(state));
   for (const at of new Set(waiting.map(({ state }) => state))) {

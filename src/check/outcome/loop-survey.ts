@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
 import { actorKeyOf, asLabelStep } from "../../engine/label-step.js";
@@ -86,12 +85,12 @@ export class LoopSurvey<S> {
   }
 
   #actorOf(step: TraceStep): SurveyedActor {
-    return cached(this.actors, actorKeyOf(step), () => new SurveyedActor(step.name));
+    return this.actors.getOrInsertComputed(actorKeyOf(step), () => new SurveyedActor(step.name));
   }
 
   #actorIn(at: number, step: TraceStep): SurveyedActor {
     const actor = this.#actorOf(step);
-    cached(actor.statesAtLabel, asLabelStep(step).from, () => new Set<number>()).add(at);
+    actor.statesAtLabel.getOrInsertComputed(asLabelStep(step).from, () => new Set<number>()).add(at);
     return actor;
   }
 
@@ -100,18 +99,18 @@ export class LoopSurvey<S> {
     // A model in which processes crash at `done` has a false guard there.
     if (step.kind === "lose" || step.from === "done") return;
     const actor = this.#actorIn(at, step);
-    const here = cached(actor.blocked, at, () => ({ step, points: new Set<string>(), needs: [] }));
+    const here = actor.blocked.getOrInsertComputed(at, () => ({ step, points: new Set<string>(), needs: [] }));
     here.points.add(point);
     here.needs.push(needs);
     actor.isPossible ||= !isImpossible || asLabelStep(step).kind === "label";
     actor.isUnfair = isUnfair && !this.cycle.isDeadlock;
-    cached(actor.statesAtPoint, point, () => new Set<number>()).add(at);
+    actor.statesAtPoint.getOrInsertComputed(point, () => new Set<number>()).add(at);
   }
 
   #addSteps(state: S, offset: number): void {
     const { engine, cycle } = this;
     const at = cycle.start + offset;
-    const enabledGroups = cached(this.enabledGroups, at, () => new Set<string>());
+    const enabledGroups = this.enabledGroups.getOrInsertComputed(at, () => new Set<string>());
     // A stuttering step is described by its effects in the first state.
     const branches = engine.branches(state, offset > 0);
     if (branches.length === 0) return;
@@ -128,7 +127,7 @@ export class LoopSurvey<S> {
         // In TLA+, a step belongs to each action that is true of it.
         const mayBeTaken = taken !== undefined && (ofWalks !== undefined || actorKeyOf(taken) === actorKeyOf(step));
         const isTaken = mayBeTaken && engine.system.equals(next, successor);
-        const { groups } = cached(actor.enabled, at, () => ({ step, groups: new Set<string>() }));
+        const { groups } = actor.enabled.getOrInsertComputed(at, () => ({ step, groups: new Set<string>() }));
         actor.isMoving ||= isTaken;
         for (const group of groupsOf(branch, next)) {
           groups.add(group);

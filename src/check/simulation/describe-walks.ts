@@ -133,8 +133,8 @@ class Failures<S> {
   }
 
   addMissing({ claims, faults }: Failures<S>): void {
-    for (const [claim, result] of claims) if (!this.claims.has(claim)) this.claims.set(claim, result);
-    for (const [place, result] of faults) if (!this.faults.has(place)) this.faults.set(place, result);
+    for (const [claim, result] of claims) this.claims.getOrInsert(claim, result);
+    for (const [place, result] of faults) this.faults.getOrInsert(place, result);
   }
 }
 

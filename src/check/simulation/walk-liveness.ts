@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { withDraw } from "../../engine/draws.js";
 import type { Engine } from "../../engine/engine.js";
@@ -154,7 +153,8 @@ function stepsOf<S>(walks: readonly Path<S>[], { hash, equals }: WalkSemantics<S
   const states = new VisitedSet({ hash, equals });
   const numberOf = (state: S): number => states.add(state, NOWHERE, 0);
   const successors = new Map<number, Map<number, WalkState<S>>>();
-  const takenFrom = (state: S) => cached(successors, numberOf(state), () => new Map<number, WalkState<S>>());
+  const takenFrom = (state: S) =>
+    successors.getOrInsertComputed(numberOf(state), () => new Map<number, WalkState<S>>());
   for (const walk of walks)
     for (const [at, next] of walk.slice(1).entries())
       takenFrom(present(walk[at]).state).set(numberOf(next.state), next);

@@ -123,7 +123,7 @@ export class TemporalClaims<S> implements Work {
 
   giveUp(reason: string): void {
     for (const claim of this.#claims) {
-      if (!this.#outcomes.has(claim)) this.#outcomes.set(claim, { status: "undecided", reason });
+      this.#outcomes.getOrInsert(claim, { status: "undecided", reason });
     }
   }
 

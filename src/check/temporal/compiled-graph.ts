@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
 import { type CompiledModel, FAULT, TRUE } from "../../engine/abi/abi.js";
@@ -144,7 +143,7 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
     for (const [claim, each] of requested) {
       this.#numbers.set(
         claim,
-        each.map(({ atom, about }) => cached(indices, atom, () => atoms[about].push(atom) - 1)),
+        each.map(({ atom, about }) => indices.getOrInsertComputed(atom, () => atoms[about].push(atom) - 1)),
       );
     }
     const conditions = source.labels ? [] : semantics.fairness.conditions;
@@ -278,7 +277,7 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
   }
 
   state(number: number): S {
-    return cached(this.#stateCache, number, () => this.#source.state(number));
+    return this.#stateCache.getOrInsertComputed(number, () => this.#source.state(number));
   }
 
   path(number: number): readonly PathState<S>[] {
@@ -320,7 +319,7 @@ export class CompiledGraph<S> implements GrowingGraph<S>, Predicates<S> {
   abstractSteps(refined: RefinedSpec): MappedSteps {
     const { retained, compiledModel } = this.#source;
     const compile = () => new MappedSteps(retained, present(compiledModel.mappedSteps?.(refined)), this.growth.arena);
-    return cached(this.#mappedSteps, refined.parts, () => written(compile));
+    return this.#mappedSteps.getOrInsertComputed(refined.parts, () => written(compile));
   }
 
   holdsIn(claim: number, state: number): Truth {

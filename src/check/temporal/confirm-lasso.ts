@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Engine } from "../../engine/engine.js";
 import type { InexactView } from "../../engine/language.js";
@@ -69,7 +68,7 @@ export function* starvedBy<S>(
       // A behaviour can take any stuttering step on its way.
       const isTaken = isChosen?.(at, branch) ?? (system.equals(state, next) || system.equals(next, after));
       for (const group of system.equals(state, next) ? [] : fairness.groupsOf(actor)) {
-        cached(enabledAt, group, () => new Set()).add(at);
+        enabledAt.getOrInsertComputed(group, () => new Set()).add(at);
         if (isTaken) taken.add(group);
       }
       if (loss && isTaken) unreceived.add(loss.transfersOf(actor));
@@ -133,7 +132,9 @@ class PlainAtoms<S> implements PredicateTable {
   #evaluate(atom: number, from: number, to: number | undefined): boolean {
     const { property, graph } = this;
     const after = to === undefined ? undefined : graph.state(to);
-    const truth = cached(this.#truths, `${atom} ${from} ${to}`, () => property.truth(atom, graph.state(from), after));
+    const truth = this.#truths.getOrInsertComputed(`${atom} ${from} ${to}`, () =>
+      property.truth(atom, graph.state(from), after),
+    );
     if (typeof truth === "boolean") return truth;
     this.hasFault = true;
     throw new FaultAt(truth, from, to);

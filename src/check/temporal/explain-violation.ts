@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Formula, Formulas } from "../../engine/ltl.js";
 import type { Failing } from "../../engine/result.js";
 import { type Case, type Clause, withBindings } from "../../engine/temporal.js";
@@ -186,7 +185,9 @@ class FailureExplainer {
   }
 
   #valuesOf(formula: Formula): readonly Kleene[] {
-    return cached(this.#values, formula, () => truthsAlong(this.#lasso, formula, this.#formulas, this.#table));
+    return this.#values.getOrInsertComputed(formula, () =>
+      truthsAlong(this.#lasso, formula, this.#formulas, this.#table),
+    );
   }
 }
 

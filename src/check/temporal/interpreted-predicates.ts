@@ -56,9 +56,7 @@ class CachedPredicates<S> implements PredicateTable {
   }
 
   #tableOf(tables: Map<number, Uint8Array>, atom: number, size: number): Uint8Array {
-    const table = tables.get(atom) ?? new Uint8Array(size);
-    tables.set(atom, table);
-    return table;
+    return tables.getOrInsertComputed(atom, () => new Uint8Array(size));
   }
 
   #evaluate(atom: number, from: number, to: number | undefined): boolean {

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { quoteStart } from "../../engine/arms.js";
 import type { Formula, Formulas } from "../../engine/ltl.js";
 import type { Outline } from "../../engine/outline.js";
@@ -33,7 +32,7 @@ export function findLatePremise<S>(
     const byText = new Map<string, Conjunct[]>();
     for (const conjunct of conjuncts) {
       const { kind, text } = conjunct.clause();
-      if (kind !== "predicate") cached(byText, text, (): Conjunct[] => []).push(conjunct);
+      if (kind !== "predicate") byText.getOrInsert(text, []).push(conjunct);
     }
     const [text] = [...byText].find(([, cases]) => cases.every(isIdle) && cases.some(mayApplyLater)) ?? [];
     if (text === undefined) return [];
@@ -53,7 +52,7 @@ export function findLatePremise<S>(
 function isTrueAtOnce(whole: Formula, formulas: Formulas, isAtomTrue: (atom: number) => boolean): boolean {
   const known = new Map<Formula, boolean>();
   const isTrue = (formula: Formula): boolean =>
-    cached(known, formula, () => {
+    known.getOrInsertComputed(formula, () => {
       const node = formulas.node(formula);
       if (node.kind === "literal") return node.about === "state" && isAtomTrue(node.atom) !== node.isNegated;
       if (node.kind === "and") return isTrue(node.left) && isTrue(node.right);

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Permutation } from "../../engine/permutations.js";
 import {
@@ -175,7 +174,7 @@ export class MappedFairness<S> implements MappedGroups, PredicateTable {
     const steps = number === 0 ? [] : this.#mapped.stepsOf(number);
     for (let step = 0; step < steps.length; step += 2) {
       const successor = (steps[step] ?? 0) >>> 0;
-      const known = cached(this.#knownActors, steps[step + 1] ?? 0, () => this.#findActor(state, step / 2));
+      const known = this.#knownActors.getOrInsertComputed(steps[step + 1] ?? 0, () => this.#findActor(state, step / 2));
       const actor = this.fairness.actorWhere(known, (condition) => {
         if (successor === number && this.fairness.conditions[condition]?.about === "step") return false;
         const isTrue = this.#mapped.conditionIn(number, condition, successor);

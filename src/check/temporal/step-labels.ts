@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { FAULT, type LabelDecoder, labelWords, TRUE } from "../../engine/abi/abi.js";
 import type { Engine, Symmetry } from "../../engine/engine.js";
@@ -142,6 +141,6 @@ export class StepLabels<S> implements OrbitLabels<S>, LabelDecoder {
   #numberOf(label: Label): number {
     const { groups, transfers, permutation, truths, isStuttering } = label;
     const key = `${groups} ${transfers.lost} ${transfers.received} ${permutation} ${truths} ${isStuttering}`;
-    return cached(this.#numbers, key, () => this.#labels.push(label) - 1);
+    return this.#numbers.getOrInsertComputed(key, () => this.#labels.push(label) - 1);
   }
 }

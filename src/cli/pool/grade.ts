@@ -1,7 +1,6 @@
 import { readFileSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import { formatCommand } from "../../base/advised-command.js";
-import { cached } from "../../base/cached.js";
 import { storedReader } from "../../base/sources/read-log.js";
 import { handoutOf } from "../../lab/handout.js";
 import { type Lab, REMARKS_SKIPPED } from "../../lab/lab.js";
@@ -100,7 +99,7 @@ function loadLab(path: string, { root, format }: GradeCommand): Lab | undefined 
   if (root !== undefined) refuseMissingFolder(root);
   // The lab is compiled several times, and must have the same files each time.
   const texts = new Map<string, string>();
-  const readOnce = (file: string): string => cached(texts, file, () => readSpec(file));
+  const readOnce = (file: string): string => texts.getOrInsertComputed(file, () => readSpec(file));
   const read = createFileReader(path, root, readOnce);
   const { lab, diagnostics, source } = readLab(readSpec(path), { name: path, read });
   if (lab === undefined) printDiagnostics({ diagnostics, source }, format);

@@ -38,7 +38,7 @@ export class WatchedFiles {
 
   /** The first stamp of a path counts, because the check may have used that version. */
   add(path: string, stamp: string): void {
-    if (!this.#stamps.has(path)) this.#stamps.set(path, stamp);
+    this.#stamps.getOrInsert(path, stamp);
   }
 
   /** A file that the check writes starts no other check. */

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { ActionCount, ActionCounts } from "../../engine/search-counters.js";
 import type { Job } from "./load.js";
 import { codes, formatLocation, formatNow } from "./messages.js";
@@ -9,7 +8,7 @@ import { codes, formatLocation, formatNow } from "./messages.js";
 export function printCoverage({ out, view, model }: Job, counts: ActionCounts, initial: ActionCount): void {
   const rows = new Map<string, { states: number; steps: number }>();
   for (const [at, { name, head }] of view.actions().entries()) {
-    const row = cached(rows, `<${name} ${formatLocation(model.source, head)}>`, () => ({ states: 0, steps: 0 }));
+    const row = rows.getOrInsert(`<${name} ${formatLocation(model.source, head)}>`, { states: 0, steps: 0 });
     const { states, steps } = at === 0 ? initial : counts.of(at - 1);
     row.states += states;
     row.steps += steps;

@@ -1,6 +1,5 @@
 import { mkdirSync, readFileSync } from "node:fs";
 import { basename, dirname, extname } from "node:path";
-import { cached } from "../../base/cached.js";
 import { locationOf } from "../../base/module-location.js";
 import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
@@ -62,7 +61,9 @@ function writeGraph(job: Job, result: CheckResult, options: readonly string[], w
   write(`subgraph cluster_graph {\ncolor="white";\n`);
   const writeEdge = (from: number, to: number, action: TlcAction, reason = ""): void => {
     const label = quoteForDot(options.includes("actionlabels") ? formatAction(action) + reason : "");
-    const colour = isColoured ? cached(colours, action.name, () => ((colours.size + 1) % COLOURS) + 1) : "black";
+    const colour = isColoured
+      ? colours.getOrInsertComputed(action.name, () => ((colours.size + 1) % COLOURS) + 1)
+      : "black";
     write(`${from} -> ${to} [label=${label},color="${colour}",fontcolor="${colour}"];\n`);
   };
   const textsOf = (state: Omit<TlcState, "action">) => {
@@ -75,7 +76,7 @@ function writeGraph(job: Job, result: CheckResult, options: readonly string[], w
   const outside = new Map<string, number>();
   const excluded: GraphVisitor["excluded"] = (from, state, action, constraint) => {
     const { label, tooltip } = textsOf(state);
-    const to = cached(outside, tooltip, () => -1 - outside.size);
+    const to = outside.getOrInsertComputed(tooltip, () => -1 - outside.size);
     writeEdge(from + 1, to, action, `\n${formatLocation(job.model.source, constraint)}`);
     write(`${to} [label=${label},tooltip=${tooltip},style = filled, fillcolor=lightyellow];\n`);
   };

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Datum } from "../../engine/datum.js";
 import { notationOf } from "../../engine/notation.js";
 import type { NamedValue } from "../../engine/result.js";
@@ -34,7 +33,10 @@ export function formatState(
 
 export function formatLabel({ model }: Job, action: TlcAction | undefined): string {
   if (action === undefined) return "<Initial predicate>";
-  return cached(labels, action, () => `<${formatAction(action)} ${formatLocation(model.source, action.span)}>`);
+  return labels.getOrInsertComputed(
+    action,
+    () => `<${formatAction(action)} ${formatLocation(model.source, action.span)}>`,
+  );
 }
 
 export function printTrace(job: Job, { states, loop }: TlcTrace): void {

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { editsOf, placeOf } from "../../base/joined-code.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
@@ -54,8 +53,13 @@ export function localVariants(model: Model, claims: readonly string[]): LocalVar
       if (!maySplit(pause, claim, cells)) continue;
       const { span } = pause.before;
       const local = present(original.variables[pause.slot]?.name.split(".").at(-1));
-      const joined = cached(byOffset, span.start, () => ({ claim, local, span, step: stepNameOf(pause, original) }));
-      cached(pausesOf, joined, () => []).push(pause);
+      const joined = byOffset.getOrInsertComputed(span.start, () => ({
+        claim,
+        local,
+        span,
+        step: stepNameOf(pause, original),
+      }));
+      pausesOf.getOrInsert(joined, []).push(pause);
     }
   }
   const checksDeadlock = (some: readonly JoinedLocal[]): boolean =>

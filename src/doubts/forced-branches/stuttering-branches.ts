@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import { findingOn } from "../../engine/finding.js";
@@ -35,7 +34,9 @@ export function findForcedBranches(model: Model, failed: readonly Pick<ClaimResu
   const byPlace = new Map<number, { readonly choice: Choice; readonly claims: Set<string> }>();
   for (const { name, trace } of failed)
     for (const choice of trace ? findForcedChoices(trace, model) : [])
-      cached(byPlace, choice.source.transition.span.start, () => ({ choice, claims: new Set() })).claims.add(name);
+      byPlace
+        .getOrInsertComputed(choice.source.transition.span.start, () => ({ choice, claims: new Set() }))
+        .claims.add(name);
   return [...byPlace.values()].map(({ choice, claims }) =>
     findingOn("fair branch only stutters", {
       ...describeStep(choice.source, model),
@@ -85,7 +86,7 @@ function choicesIn(state: State, groupsByBranch: readonly (readonly number[])[],
       const source = present(sources[transition]);
       const values = present(after.trail).flatMap((event) => (event.kind === "argument" ? [event.value] : []));
       const instance = groupName(source.transition.name, values);
-      const choice = cached(choices, instance, () => ({
+      const choice = choices.getOrInsertComputed(instance, () => ({
         source,
         stuttering: [],
         changing: [],

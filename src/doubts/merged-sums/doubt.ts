@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { isInside } from "../../base/source.js";
 import { findingOn } from "../../engine/finding.js";
@@ -84,7 +83,7 @@ class Sums {
 
   #visit(node: Expr | Statement): void {
     if (node.kind === "call" || node.kind === "recursiveCall") {
-      for (const [number, value] of this.#argumentsOf(node)) cached(this.#passed, number, (): Expr[] => []).push(value);
+      for (const [number, value] of this.#argumentsOf(node)) this.#passed.getOrInsert(number, []).push(value);
     }
     if (node.kind === "let" && node.pattern.kind === "binding") {
       this.#letValues.set(node.pattern.binding.number, node.value);

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { withinStack } from "../../base/limits.js";
 import { remarkOnStack } from "../../check/outcome/unfinished.js";
 import type { Remark } from "../../engine/remark.js";
@@ -20,7 +19,7 @@ export const sends: Doubt<Model> = {
 /** Returns what the sends of a spec guarantee, unlike those of a real network. */
 export function remarksOnSends(model: Model, claims: readonly string[]): Remark[] {
   if (model.channels.length === 0 || claims.length === 0) return [];
-  return cached(remarks, model, () => examineSends(model)).map((remark) => ({ ...remark, claims }));
+  return remarks.getOrInsertComputed(model, () => examineSends(model)).map((remark) => ({ ...remark, claims }));
 }
 
 function examineSends(model: Model): readonly Remark[] {

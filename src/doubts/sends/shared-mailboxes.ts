@@ -1,5 +1,4 @@
 /* Finds the `fifo` mailboxes that have several senders. Such a queue orders more messages than FIFO links do. */
-import { cached } from "../../base/cached.js";
 import { ORDERS } from "../../base/channel-order.js";
 import { endNamedBy } from "../../base/words.js";
 import { type Remark, remarkOn } from "../../engine/remark.js";
@@ -63,7 +62,7 @@ function listSends(known: KnownValues): Map<number, Map<string, Send>> {
     known.follow(body, start.copy(), isSend, (statement, frame) => {
       if (statement.kind !== "send") return;
       const key = itemsOf(statement.key).map((item) => textOf(known.of(item, frame)));
-      const distinct = cached(sends, statement.channel, () => new Map<string, Send>());
+      const distinct = sends.getOrInsertComputed(statement.channel, () => new Map<string, Send>());
       distinct.set(`${owner.name} ${node} ${key.join()}`, { owner, node, statement, key });
     });
   };

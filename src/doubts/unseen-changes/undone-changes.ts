@@ -1,6 +1,5 @@
 /* Finds the variables that a step may change and change back, like the counter of `cs: n += 1  n -= 1`. */
 
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type { Outline } from "../../engine/outline.js";
@@ -50,9 +49,10 @@ export interface UndoneChange {
 /** Returns the variables that only steps with two assignments to them can change. */
 export function findUndoneChanges(model: Model): UndoneChange[] {
   const steps = allSteps(model).map(({ body }) => body);
-  const byPlace = new Map<string, Pair[]>();
-  for (const pair of steps.flatMap((step) => pairsIn(step, model)))
-    cached(byPlace, keyOf(pair.place), (): Pair[] => []).push(pair);
+  const byPlace = Map.groupBy(
+    steps.flatMap((step) => pairsIn(step, model)),
+    (pair) => keyOf(pair.place),
+  );
   return [...byPlace.values()].flatMap((pairs): UndoneChange | [] => {
     const { place } = present(pairs[0]);
     const { name, scope } = present(model.variables[place.slot]);
@@ -113,7 +113,7 @@ function withoutCovered(
   model: Model,
 ): Assignment[] {
   if (!latest.some((each) => paired.has(each))) return latest;
-  const { positions } = cached(orders, step, orderOf);
+  const { positions } = orders.getOrInsertComputed(step, orderOf);
   const backwards = latest.toSorted((one, other) => present(positions.get(other)) - present(positions.get(one)));
   const kindOf = (each: Assignment): string => `${keyOf(placeOf(each, model))} ${isArithmetic(each)}`;
   const earliest = new Map(backwards.map((each) => [kindOf(each), each]));
@@ -162,13 +162,13 @@ function listReaders(place: Place, pairs: readonly Pair[], steps: readonly Block
 function listLongestCounts(pairs: readonly Pair[]): Pair[] {
   const counts = pairs.filter(({ first, second }) => isArithmetic(first) && isArithmetic(second));
   const byStep = new Map<Block, Map<Assignment, Pair>>();
-  for (const pair of counts) cached(byStep, pair.step, () => new Map()).set(pair.first, pair);
+  for (const pair of counts) byStep.getOrInsertComputed(pair.step, () => new Map()).set(pair.first, pair);
   return [...byStep.values()].flatMap((longest) => [...longest.values()]);
 }
 
 /** Returns the statements that depend on a counter while it is raised, as in `if n > 1 { clash := true }`. */
 function listUsesOfCount({ first, second, step, place }: Pair, model: Model): readonly Statement[] {
-  const { all, positions } = cached(orders, step, orderOf);
+  const { all, positions } = orders.getOrInsertComputed(step, orderOf);
   const between = all.slice(present(positions.get(first)) + 1, positions.get(second));
   const readers = between.filter((each) => ownExpressions(each).some((expr) => isReadBy(expr, [place], model)));
   const named = readers.find(({ kind }) => kind === "let");
@@ -178,7 +178,7 @@ function listUsesOfCount({ first, second, step, place }: Pair, model: Model): re
 function orderOf(step: Block): Order {
   const all = statementsIn(step);
   const positions = new Map<Statement, number>();
-  for (const [at, each] of all.entries()) if (!positions.has(each)) positions.set(each, at);
+  for (const [at, each] of all.entries()) positions.getOrInsert(each, at);
   return { all, positions };
 }
 

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 
 /*
@@ -178,7 +177,7 @@ export function wordReaders(
     if (value.kind !== "function") return compoundTree(KIND[value.kind], parts);
     const domain = present(value.domain);
     const keys = treeOf(domain);
-    if (cached(recordDomains, domain, hasFields)) return compoundTree(KIND.record, parts, NONE, keys.exact);
+    if (recordDomains.getOrInsertComputed(domain, hasFields)) return compoundTree(KIND.record, parts, NONE, keys.exact);
     return compoundTree(KIND.map, parts, keys.parts);
   };
   return places.map((at) => (state) => treeOf(state[at] as number));

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { groupBy, isSameDatum } from "../../report/plain-data.js";
 import { isOverlapping, isWithin } from "../../report/steps/places.js";
 import { formatDatum } from "../../report/values.js";
@@ -170,9 +169,9 @@ class VariableUses {
 
   #record(use: Use): void {
     const { kind, variable, key } = use.access;
-    const parts = cached(this.#last, variable, () => new Map<string | undefined, LastUses>());
+    const parts = this.#last.getOrInsertComputed(variable, () => new Map<string | undefined, LastUses>());
     if (kind === "write" && key === undefined) parts.clear();
-    const last = cached(parts, key, (): LastUses => ({ write: undefined, reads: new Map(), messages: [] }));
+    const last = parts.getOrInsertComputed(key, (): LastUses => ({ write: undefined, reads: new Map(), messages: [] }));
     if (kind === "read") last.reads.set(use.column, use);
     else if (kind === "message") last.messages.push(use);
     else parts.set(key, { write: use, reads: new Map(), messages: [] });

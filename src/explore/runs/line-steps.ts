@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { CallBranch, Calls } from "../../engine/calls.js";
 import type { TraceStep } from "../../engine/result.js";
 import type { WantedStep } from "../../engine/runs/run.js";
@@ -24,7 +23,7 @@ export function findLineSteps<S>(start: Way<S>, wanted: WantedStep, ways: Ways<S
   const reached = new Map<string, PossibleStates<Way<S>>>();
   const goOn = (from: Way<S>, step: TraceStep, next: S): void => {
     const member = memberOf(step);
-    const known = cached(reached, member, () => new PossibleStates<Way<S>>(ways, limit));
+    const known = reached.getOrInsertComputed(member, () => new PossibleStates<Way<S>>(ways, limit));
     const way = ways.to(next, { from, describe: () => step });
     known.add(way);
     if (known.list.at(-1) === way) pending.push({ from: way, member });

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
 import { starvedBy } from "../../check/temporal/confirm-lasso.js";
@@ -61,8 +60,8 @@ export function checkProperties(
 ): readonly CheckedProperty[] {
   const claims = model.claims.flatMap(({ kind }, at) => (kind === "property" && among.includes(at) ? at : []));
   if (claims.length === 0) return [];
-  const engines = cached(temporalEngines, model, () => new Map());
-  const engine = cached(engines, claims.join(), () => engineFactoryOf(model)(model, claims));
+  const engines = temporalEngines.getOrInsertComputed(model, () => new Map());
+  const engine = engines.getOrInsertComputed(claims.join(), () => engineFactoryOf(model)(model, claims));
   const path = new WalkedPath(engine, walk);
   const repeated = isStopped ? [] : repeatLoops(engine, walk);
   return claims.map((claim) => {
@@ -133,7 +132,7 @@ class WalkedPath<S> {
   constructor(engine: Engine<S>, walk: Walk) {
     const firsts = new Map<string, number>();
     this.#states = statesAlong(engine, walk);
-    const numbers = this.#states.map((each, at) => cached(firsts, JSON.stringify(engine.values(each)), () => at));
+    const numbers = this.#states.map((each, at) => firsts.getOrInsert(JSON.stringify(engine.values(each)), at));
     this.#engine = engine;
     this.#moves = walk.steps;
     this.#numbers = numbers;
@@ -235,7 +234,7 @@ class WalkedPath<S> {
   /** A move stands for all branches that the stepper offers as one step. */
   #chosenIn(move: number): readonly boolean[] {
     const keyOf = (step: TraceStep) => [identify(step), step.messages];
-    return cached(this.#chosen, move, () => {
+    return this.#chosen.getOrInsertComputed(move, () => {
       const [key, after] = [keyOf(present(this.#moves[move]).step), present(this.#states[move + 1])];
       return this.#engine
         .branches(present(this.#states[move]))
@@ -250,7 +249,7 @@ class WalkedPath<S> {
     const truths = new Map<string, Truth>();
     const evaluate = (atom: number, from: number, to?: number): boolean => {
       const [before, after] = [present(this.#states[from]), to === undefined ? undefined : this.#states[to]];
-      const truth = cached(truths, `${atom} ${from} ${to}`, () => property.truth(atom, before, after));
+      const truth = truths.getOrInsertComputed(`${atom} ${from} ${to}`, () => property.truth(atom, before, after));
       if (typeof truth !== "boolean") throw new FaultAt(truth, from, to);
       return truth;
     };

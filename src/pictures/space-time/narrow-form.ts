@@ -107,10 +107,9 @@ function routeArrows(
   const count = 1 + Math.floor((gap - APPROACH - FIRST_TRACK) / TRACK);
   const sides = new Map<string, readonly Track[]>();
   const takeTrack = (side: string, source: string, start: number, end: number): number => {
-    const tracks =
-      sides.get(side) ??
-      Array.from({ length: count }, (_, at) => ({ offset: FIRST_TRACK + at * TRACK, source: "", end: 0 }));
-    sides.set(side, tracks);
+    const tracks = sides.getOrInsertComputed(side, () =>
+      Array.from({ length: count }, (_, at) => ({ offset: FIRST_TRACK + at * TRACK, source: "", end: 0 })),
+    );
     const track =
       tracks.find((each) => each.source === source) ??
       tracks.find((each) => each.end <= start) ??

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Model } from "../../steps/model.js";
 import { encode } from "../encode/encode.js";
 import { mayBeBag } from "../encode/spec.js";
@@ -128,7 +127,7 @@ export class Checker {
 
   /** `size`: values for the symbolic integers. */
   induction(room: number, size?: Size): Induction {
-    return cached(this.#inductions, `${room} ${JSON.stringify(size)}`, () => {
+    return this.#inductions.getOrInsertComputed(`${room} ${JSON.stringify(size)}`, () => {
       const { range, confirming } = this.options.sizes ?? {};
       const isFixed = range !== undefined && size !== undefined;
       const system = encode(isFixed ? this.problem.instanceAt(size, confirming).model : this.#model, { room });

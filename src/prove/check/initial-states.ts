@@ -6,7 +6,6 @@
  * initial state only after an `unsat`.
  */
 
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { NamedValue } from "../../engine/result.js";
 import { toDatum } from "../../typed/values/datum.js";
@@ -167,7 +166,7 @@ class Search {
     const { guard, sets } = this.#symbolic;
     const isPlain = typeof guard !== "object" || !(guard.hasQuantifier || guard.hasCount);
     if (this.#integers.size === 0 || (isPlain && sets.length === 0)) return this.#symbolic;
-    const { start } = cached(this.#fixed, size, () => {
+    const { start } = this.#fixed.getOrInsertComputed(size, () => {
       const { cut } = problem.input;
       const fixed = problem.at(cut === undefined ? size : { ...size, [cut]: LEAST_CUT });
       if (fixed.compilation.model === undefined) return { start: undefined };

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { isStateInvariant } from "../../engine/outline.js";
 import type { Model } from "../../typed/ir/ir.js";
@@ -66,13 +65,13 @@ export class Obligations {
   }
 
   hypothesis(invariant: number): Term {
-    return cached(this.#hypotheses, invariant, () => this.system.claim(invariant, this.before));
+    return this.#hypotheses.getOrInsertComputed(invariant, () => this.system.claim(invariant, this.before));
   }
 
   /** The obligations of a claim cover only the branches without a fault. `errors` and `room` exclude the others. */
   of(goal: Goal): readonly Obligation[] {
     const isOfPremise = isPremise(goal, this.system.model);
-    return cached(this.#byGoal, goal, () =>
+    return this.#byGoal.getOrInsertComputed(goal, () =>
       [undefined, ...this.steps].flatMap((step) =>
         casesOf(this.violation(goal, step), step).map((violation) => ({
           title: `${this.#titleOf(goal)}: ${step?.name ?? "initial states"}`,

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { unlessRefused } from "../encode/system.js";
 import type { Size } from "../problem.js";
 import { type Effort, type Failure, goalsOf, type Induction, type Screen } from "./induction.js";
@@ -36,6 +35,9 @@ export function screenOf({ confirming, least }: SmallSizes, at: (size: Size) => 
   return {
     atFirstSizes: (claims) => search(confirming, goalsOf(claims), claims, Number.POSITIVE_INFINITY),
     atOtherSizes: (goal, claims) =>
-      cached(answers, `${goal} ${claims}`, () => search(others, [goal], claims, GOAL_SECONDS) ?? ([] as const))[1],
+      answers.getOrInsertComputed(
+        `${goal} ${claims}`,
+        () => search(others, [goal], claims, GOAL_SECONDS) ?? ([] as const),
+      )[1],
   };
 }

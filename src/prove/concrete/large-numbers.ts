@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { catchFault } from "../../engine/transition-system.js";
 import { hasSameKind } from "../../engine/types.js";
@@ -27,7 +26,7 @@ const widened = new WeakMap<object, unknown>();
 /** Returns a copy of a model, or of a part of one, in which a stored `int` has 53 bits in place of 32. */
 export function withWideInts<Part>(part: Part): Part {
   if (typeof part !== "object" || part === null || (part as object) === ALL_INTS) return part;
-  return cached(widened, part, () => {
+  return widened.getOrInsertComputed(part, () => {
     if (Array.isArray(part)) return part.map(withWideInts);
     if (Object.getPrototypeOf(part) !== Object.prototype) return part;
     if ("kind" in part && part.kind === "int") return WIDE_INT;

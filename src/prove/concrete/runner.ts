@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { RefinementMapping } from "../../engine/temporal.js";
 import type { Fault, Truth } from "../../engine/transition-system.js";
@@ -131,7 +130,7 @@ export class Runner {
   }
 
   mappingOf(claim: number): RefinementMapping<State> | undefined {
-    return cached(this.#mappings, claim, () => this.engine.temporal().refinement(claim));
+    return this.#mappings.getOrInsertComputed(claim, () => this.engine.temporal().refinement(claim));
   }
 
   #refines(claim: number, before: State | undefined, state: State): Truth | undefined {

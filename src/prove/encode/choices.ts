@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { ExprNode, Type } from "../../typed/ir/ir.js";
 import { kindOf } from "../../typed/values/infer-bounds.js";
@@ -32,8 +31,8 @@ export function evaluateFreeChoice({ binder, span }: ExprNode<"the">, scope: Sco
   const { universe } = scope.spec;
   const set = evaluateSet(binder.set, scope);
   demand(hasElement(set), "the", span, scope);
-  const known = cached(functions, universe, () => new Map<number, Choose>());
-  return cached(known, span.start, () => choiceAmong(kindOf(binder.set.type, "set").of, universe))(set);
+  const known = functions.getOrInsertComputed(universe, () => new Map<number, Choose>());
+  return known.getOrInsertComputed(span.start, () => choiceAmong(kindOf(binder.set.type, "set").of, universe))(set);
 }
 
 function choiceAmong(type: Type, universe: Universe): Choose {

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Binder, Binding, Expr, ExprNode } from "../../typed/ir/ir.js";
 import { eachChild, hasPart, namesBoundBy } from "../../typed/ir/visit.js";
@@ -165,8 +164,7 @@ function listedEntries(pairs: readonly Guarded[]) {
     return { guard, key: present(itemsOf(value)[0]), value: present(itemsOf(value)[1]) };
   });
   const keys = setOf(entries.map(({ guard, key }) => ({ guard, value: key })));
-  const byKey = new Map<string, typeof entries>();
-  for (const entry of entries) cached(byKey, identityOf(entry.key), (): typeof entries => []).push(entry);
+  const byKey = Map.groupBy(entries, (entry) => identityOf(entry.key));
   const areConstant = entries.every(({ key }) => isConstant(key));
   const entryAt = (wanted: SymbolicValue): Guarded => {
     const candidates = areConstant && isConstant(wanted) ? (byKey.get(identityOf(wanted)) ?? []) : entries;

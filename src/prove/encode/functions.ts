@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Term } from "../terms/term.js";
 import { equal } from "./compare.js";
@@ -17,8 +16,7 @@ const positionsByKeys = new WeakMap<SymbolicSet, ReadonlyMap<string, number>>();
 
 export function tableOn(keys: SymbolicSet, table: readonly SymbolicValue[]): SymbolicFunction {
   const members = keys.members();
-  const positions = cached(
-    positionsByKeys,
+  const positions = positionsByKeys.getOrInsertComputed(
     keys,
     () => new Map(members.map(({ value }, at) => [identityOf(value), at])),
   );

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { AccessWalk, type Facts, isChange, type StateAccess } from "../../typed/ir/analysis/accesses.js";
 import { temporariesWithin } from "../../typed/ir/analysis/scopes.js";
 import type { Block, Expr, Model, Pattern, StatementNode } from "../../typed/ir/ir.js";
@@ -25,8 +24,7 @@ interface Use extends StateAccess {
 /** Has an entry for each slot that the body changes. It is undefined if the iterations may depend on each other. */
 export function sharingOf(pattern: Pattern, body: Block, model: Model) {
   const uses = new Map<number, Use[]>();
-  const access = (use: StateAccess, names: Facts<boolean>) =>
-    cached(uses, use.slot, (): Use[] => []).push({ ...use, names });
+  const access = (use: StateAccess, names: Facts<boolean>) => uses.getOrInsert(use.slot, []).push({ ...use, names });
   new AccessWalk(model, { access, factOf: isElement }, namesOf(pattern, body)).visitBlock(body);
   // Each iteration assigns these first, and leaves them blank.
   for (const slot of temporariesWithin(body, model)) uses.delete(slot);
@@ -66,7 +64,7 @@ function divisionOf(uses: readonly Use[], depth: number): Division | undefined {
     const step = use.path[depth];
     if (step === undefined || step.kind === "element") return undefined;
     if (step.kind === "key") places.push(placesIn(step.key, use.names));
-    else cached(byField, step.field, (): Use[] => []).push(use);
+    else byField.getOrInsert(step.field, []).push(use);
   }
   if (byField.size === 0) {
     const items = places[0]?.find((place) => places.every((own) => own.some((other) => `${other}` === `${place}`)));

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { forSomeSet } from "../terms/largest-set.js";
 import type { FunctionSymbol, Term, TermNode, Variable } from "../terms/term.js";
 import { all, exists, isNode, nodesOf, some, substitute } from "../terms/term.js";
@@ -13,7 +12,7 @@ const conjuncts = new WeakMap<TermNode, ReadonlySet<Term>>();
 
 export function conjunctsOf(term: Term): ReadonlySet<Term> {
   if (!isAnd(term)) return new Set([term]);
-  return cached(conjuncts, term, () => {
+  return conjuncts.getOrInsertComputed(term, () => {
     return new Set(nodesOf([term], isAnd).flatMap(({ operands }) => operands.filter((part) => !isAnd(part))));
   });
 }

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type { Call } from "../../typed/ir/analysis/call-graph.js";
@@ -52,7 +51,7 @@ const overflowsByModel = new WeakMap<Model, ReadonlySet<Span>>();
 
 /** Returns the `span` objects of these operations, also in abstract specs. */
 export function boundedOverflowsOf(model: Model): ReadonlySet<Span> {
-  return cached(overflowsByModel, model, () => {
+  return overflowsByModel.getOrInsertComputed(model, () => {
     const found = new Set<Span>();
     const isForEvery = model.constants.some(({ isSymbolic }) => isSymbolic);
     const passes: readonly Sizes[] = [
@@ -295,7 +294,7 @@ class OverflowFinder {
     const { definitions } = this.model;
     const { parameters, body, result } = present(definitions[call.definition]);
     const key = JSON.stringify([call.definition, values]);
-    return cached(this.#results, key, () => {
+    return this.#results.getOrInsertComputed(key, () => {
       const outer = result ? [...this.#names] : [];
       if (result !== undefined) {
         // A recursive call with these arguments may return any integer, unbounded if an input is.

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Binder, Expr, ExprNode, Pattern } from "../../typed/ir/ir.js";
 import { isLazy } from "../../typed/values/evaluation-rules.js";
@@ -93,7 +92,9 @@ function searchInOrder(set: SymbolicSet, scope: Scope, test: Test): Term {
   const elements = orderedElements(set, "a quantifier over");
   const outcomes = new Map<Guarded, ReturnType<typeof isolateCondition>>();
   const outcomeOf = (element: Guarded) =>
-    cached(outcomes, element, ({ guard, value }) => isolateCondition(scope, guard, (inner) => test(value, inner)));
+    outcomes.getOrInsertComputed(element, ({ guard, value }) =>
+      isolateCondition(scope, guard, (inner) => test(value, inner)),
+    );
   // The order of the language matters only if the search can end early.
   const mayEnd = (element: Guarded): boolean =>
     outcomeOf(element).faults.length > 0 || and(element.guard, outcomeOf(element).result) === true;

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type { Binding, Expr, Pattern } from "../../typed/ir/ir.js";
@@ -94,7 +93,7 @@ export function joinedFaults(faults: readonly SymbolicFault[], change = (conditi
   for (const fault of faults) {
     if (seen.has(fault.condition)) continue;
     seen.add(fault.condition);
-    cached(groups, `${fault.kind} ${fault.span.start} ${fault.span.end}`, (): SymbolicFault[] => []).push(fault);
+    groups.getOrInsert(`${fault.kind} ${fault.span.start} ${fault.span.end}`, []).push(fault);
   }
   return [...groups.values()].map((group): SymbolicFault => {
     return { ...present(group[0]), condition: change(some(group.map(({ condition }) => condition))) };

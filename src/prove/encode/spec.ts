@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { hasSortedMailboxes, ORDERS } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
@@ -55,7 +54,9 @@ export class Spec {
     const known = this.given?.[index] ?? (isSymbolic ? present(this.universe.constants.get(name)) : undefined);
     if (known !== undefined) return known;
     if (!this.isConcrete || value.kind === "interval" || value.kind === "domain") return this.#valueOf(value);
-    return cached(this.#values, value, () => lift(present(programOf(this.model).constants[index]), this.universe));
+    return this.#values.getOrInsertComputed(value, () =>
+      lift(present(programOf(this.model).constants[index]), this.universe),
+    );
   }
 
   /** Undefined for a process without a parameter. */
@@ -79,7 +80,7 @@ export class Spec {
   }
 
   #valueOf(expr: Expr): SymbolicValue {
-    return cached(this.#values, expr, () => evaluate(expr, { ...newScope(this), faults: this.#faults }));
+    return this.#values.getOrInsertComputed(expr, () => evaluate(expr, { ...newScope(this), faults: this.#faults }));
   }
 }
 

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { hasSortedMailboxes } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import { blankIn, isTemporary, predicateOfFact, scopeFactsOf } from "../../typed/ir/analysis/scopes.js";
@@ -112,7 +111,7 @@ export function assignmentOf(state: FreshState, values: readonly SymbolicValue[]
     if (spec.universe.isWithinRoom(value, present(spec.types[slot])) !== true) return undefined;
     layout.write(value, [], (unknown, keys, part) => {
       if (isNode(part)) throw new Error("internal error: a lifted value is not constant");
-      cached(tables, unknown, () => new Map<string, Scalar>()).set(keys.join(), part);
+      tables.getOrInsertComputed(unknown, () => new Map<string, Scalar>()).set(keys.join(), part);
     });
   }
   return new Map(

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { type TransitionSource, transitionSources } from "../../typed/interpreter/semantics/successors.js";
 import { isTemporary } from "../../typed/ir/analysis/scopes.js";
@@ -163,7 +162,7 @@ export function evaluateEnabled(expr: ExprNode<"enabled" | "taken">, scope: Scop
   const isWanted = (step: SymbolicStep): Term =>
     step.guard !== false && and(step.guard, !moves || isMove(step, scope), hasOutcome(step));
   const isEnabled = () => some(steps.map((step) => hasBranch(step, isWanted(step))));
-  return moves ? cached(knownMoves, steps, isEnabled) : isEnabled();
+  return moves ? knownMoves.getOrInsertComputed(steps, isEnabled) : isEnabled();
 }
 
 const knownMoves = new WeakMap<readonly SymbolicStep[], Term>();
@@ -179,9 +178,9 @@ function referencedSteps(expr: ExprNode<"enabled" | "taken">, required: Required
   // The quantifier of a `taken` in the outcome would capture shared choices.
   const hasOutcome = expr.kind === "enabled" && expr.outcome !== undefined;
   if (!hasPremises(spec) || hasOutcome || required.some((each) => typeof each === "object")) return encode();
-  const byState = cached(knownSteps, spec, () => new WeakMap());
-  const known = cached(byState, state, () => new Map<string, readonly SymbolicStep[]>());
-  return cached(known, JSON.stringify([step.kind, step.index, step.part, required]), encode);
+  const byState = knownSteps.getOrInsertComputed(spec, () => new WeakMap());
+  const known = byState.getOrInsertComputed(state, () => new Map<string, readonly SymbolicStep[]>());
+  return known.getOrInsertComputed(JSON.stringify([step.kind, step.index, step.part, required]), encode);
 }
 
 /**

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Expr, Model } from "../../typed/ir/ir.js";
 import { hasPart } from "../../typed/ir/visit.js";
 import { eachSearchedPart } from "../../typed/program/program.js";
@@ -16,7 +15,7 @@ export function hasThresholds(model: Model): boolean {
     const constant = part.kind === "constant" ? model.constants[part.index] : undefined;
     return constant === undefined ? isSize(part) : constant.isSymbolic || has(constant.value, isLarge);
   };
-  return cached(known, model, () => {
+  return known.getOrInsertComputed(model, () => {
     let isFound = false;
     const visit = (expr: Expr): void => {
       if (expr.kind !== "compare" && expr.kind !== "equal") return;

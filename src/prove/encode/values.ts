@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { MemberOrder } from "../order/structural-order.js";
 import { isNode, ite, keyOf, type Term } from "../terms/term.js";
@@ -201,7 +200,7 @@ let unlisted = 0;
 
 /** Values with the same identity are equal. Constant values with different identities differ. */
 export function identityOf(value: SymbolicValue): string {
-  return isTerm(value) ? keyOf(value) : cached(identities, value, describe);
+  return isTerm(value) ? keyOf(value) : identities.getOrInsertComputed(value, describe);
 }
 
 export function isConstant(value: SymbolicValue): boolean {
@@ -238,5 +237,5 @@ function describeMembers(set: SymbolicSet, textsOf: (element: SymbolicValue) => 
 /** Caches the results of a function by the identity of its argument. */
 export function memoised<T>(compute: (value: SymbolicValue) => T): (value: SymbolicValue) => T {
   const results = new Map<string, T>();
-  return (value) => cached(results, identityOf(value), () => compute(value));
+  return (value) => results.getOrInsertComputed(identityOf(value), () => compute(value));
 }

@@ -75,8 +75,7 @@ export class ViewTable {
   }
 
   #column(atom: number): readonly number[] {
-    const column = this.#columns.get(atom) ?? { words: [], filled: 0 };
-    this.#columns.set(atom, column);
+    const column = this.#columns.getOrInsert(atom, { words: [], filled: 0 });
     for (let row = column.filled; row < this.#views.length; row++) {
       const bit = hasBit(this.#views[row] as View, atom) ? 1 << row : 0;
       column.words[row >> 5] = (column.words[row >> 5] ?? 0) | bit;

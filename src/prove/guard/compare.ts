@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { briefText } from "../../engine/datum-text.js";
 import { Random } from "../../search/walk/random-walk.js";
@@ -216,7 +215,12 @@ class Comparer {
       this.#record(name, truth !== undefined);
       if (truth === undefined) continue;
       const encodeClaim = () => this.system.claim(claim, this.#fresh[0], states[1] && this.#fresh[1]);
-      this.#compareTruth(name, cached(this.#claims, `${claim} ${states.length}`, encodeClaim), truth === true, sample);
+      this.#compareTruth(
+        name,
+        this.#claims.getOrInsertComputed(`${claim} ${states.length}`, encodeClaim),
+        truth === true,
+        sample,
+      );
     }
   }
 

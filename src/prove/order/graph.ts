@@ -4,8 +4,6 @@
  * Colours are hashes. Two vertices with the same one stay two vertices, so a collision can only change an order.
  */
 
-import { cached } from "../../base/cached.js";
-
 export interface Vertex {
   readonly parts: readonly Vertex[];
   /** True if the order of the parts has no meaning. */
@@ -57,7 +55,7 @@ export class Graph {
 
   /** Returns the one vertex for a kind and a name. Its colour comes from its uses, and not from the name. */
   symbol(kind: string, name: string | number): Vertex {
-    return cached(this.#symbols, `${kind} ${name}`, () => this.list(kind));
+    return this.#symbols.getOrInsertComputed(`${kind} ${name}`, () => this.list(kind));
   }
 
   /** Colours all vertices. The symbols of `distinct` get different colours, even if they are symmetric. */

@@ -1,6 +1,5 @@
 /* The parts of a model that a proof reads, as a graph without names and without the order of declarations. */
 
-import { cached } from "../../base/cached.js";
 import { ORDERS } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import type {
@@ -34,10 +33,9 @@ const typeKeys = new WeakMap<Type, string>();
 /** Types whose values can be compared have the same key. Types with the same key have the same variants and fields. */
 export function typeKeyOf(type: Type): string | undefined {
   const namesOf = (fields: readonly FieldType[]): string => `{${fields.map(({ name }) => name)}}`;
-  if (type.kind === "record") return cached(typeKeys, type, () => namesOf(type.fields));
+  if (type.kind === "record") return typeKeys.getOrInsertComputed(type, () => namesOf(type.fields));
   if (type.kind !== "variants") return undefined;
-  return cached(
-    typeKeys,
+  return typeKeys.getOrInsertComputed(
     type,
     () => `${type.name} ${type.variants.map(({ name, fields }) => name + namesOf(fields))}`,
   );
@@ -69,12 +67,12 @@ export class ModelGraph {
     const graph = this.#graph;
     const { constants, variables, assumptions, claims, definitions, proof } = model;
     const declare = (part: object, label: string, parts: readonly Vertex[]) =>
-      cached(this.vertices, part, () => graph.list(label, parts));
+      this.vertices.getOrInsertComputed(part, () => graph.list(label, parts));
     const root = graph.bag("model", [
       ...this.#constants(),
       ...this.#variables(),
       this.#block(model.init),
-      ...model.steppers.map((each) => cached(this.vertices, each, () => this.#stepper(each))),
+      ...model.steppers.map((each) => this.vertices.getOrInsertComputed(each, () => this.#stepper(each))),
       ...claims.map((each) =>
         declare(each, each.kind, each.kind.endsWith("invariant") ? this.#exprs([each.predicate]) : []),
       ),
@@ -91,7 +89,7 @@ export class ModelGraph {
   #constants(): Vertex[] {
     return this.model.constants.map((constant) => {
       const { name, type, value, isSymbolic } = constant;
-      const symbol = cached(this.vertices, constant, () => this.#bound(name));
+      const symbol = this.vertices.getOrInsertComputed(constant, () => this.#bound(name));
       return this.#graph.list("const", [symbol, isSymbolic ? this.#type(type) : this.#expr(value)]);
     });
   }
@@ -111,7 +109,9 @@ export class ModelGraph {
   }
 
   #variable(slot: number): Vertex {
-    return cached(this.vertices, present(this.model.variables[slot]), () => this.#graph.symbol("variable", slot));
+    return this.vertices.getOrInsertComputed(present(this.model.variables[slot]), () =>
+      this.#graph.symbol("variable", slot),
+    );
   }
 
   #stepper(stepper: Stepper): Vertex {
@@ -119,13 +119,13 @@ export class ModelGraph {
     const { actions, processes, channels } = this.model;
     if (stepper.kind === "lose") return graph.list("lose", [this.#variable(present(channels[stepper.channel]).slot)]);
     if (stepper.kind === "action") {
-      return cached(this.vertices, present(actions[stepper.action]), () => {
+      return this.vertices.getOrInsertComputed(present(actions[stepper.action]), () => {
         const { parameters, body } = present(actions[stepper.action]);
         const head = [...this.#patterns(parameters), ...this.#exprs(parameters.map(({ set }) => set))];
         return graph.list("action", [graph.symbol("action", stepper.action), ...head, this.#block(body)]);
       });
     }
-    return cached(this.vertices, present(processes[stepper.process]), () => {
+    return this.vertices.getOrInsertComputed(present(processes[stepper.process]), () => {
       const { pc, set, labels } = present(processes[stepper.process]);
       const head = [graph.symbol("process", stepper.process), this.#variable(pc), ...this.#exprs([set])];
       return graph.list("process", [...head, ...labels.map(({ body }) => this.#block(body))]);
@@ -134,7 +134,7 @@ export class ModelGraph {
 
   #definition(index: number): Vertex {
     const definition = present(this.model.definitions[index]);
-    return cached(this.vertices, definition, () => {
+    return this.vertices.getOrInsertComputed(definition, () => {
       const parameters = definition.parameters.map(({ number }) => this.#graph.symbol("binding", number));
       return this.#graph.list("def", [...parameters, this.#expr(definition.body)]);
     });
@@ -156,7 +156,7 @@ export class ModelGraph {
   }
 
   #expr(expr: Expr): Vertex {
-    return cached(this.vertices, expr, () => {
+    return this.vertices.getOrInsertComputed(expr, () => {
       if (expr.kind === "literal") return this.#graph.list(`${expr.value}`);
       if (expr.kind === "and") return this.#graph.bag("and", this.#exprs(conjunctsIn(expr)));
       if (expr.kind === "match" && areDisjoint(expr.arms)) return this.#disjointMatch(expr);
@@ -172,7 +172,9 @@ export class ModelGraph {
       this.#pattern(pattern, subject.type),
       this.#expr(body),
     ];
-    const cases = arms.map((arm) => cached(this.vertices, arm, () => this.#graph.list("arm", partsOf(arm))));
+    const cases = arms.map((arm) =>
+      this.vertices.getOrInsertComputed(arm, () => this.#graph.list("arm", partsOf(arm))),
+    );
     return this.#graph.bag("match", [this.#expr(subject), ...cases]);
   }
 
@@ -240,7 +242,7 @@ export class ModelGraph {
 
   #type(type: Type): Vertex {
     const graph = this.#graph;
-    return cached(this.vertices, type, () => {
+    return this.vertices.getOrInsertComputed(type, () => {
       if (type.kind === "symmetric") return graph.list(type.kind, [this.#bound(type.sizeBound ?? type.size)]);
       if (type.kind === "range")
         return graph.list(type.kind, [
@@ -278,7 +280,7 @@ export class ModelGraph {
   #symbolsOf(type: Type): readonly VariantSymbols[] {
     const key = typeKeyOf(type);
     if (key === undefined) return [];
-    return cached(this.members, key, () =>
+    return this.members.getOrInsertComputed(key, () =>
       fieldTypesOf(type).map((types, variant) => ({
         tag: this.#graph.symbol("variant", `${key} ${variant}`),
         fields: types.map((_, at) => this.#graph.symbol("field", `${key} ${variant} ${at}`)),

@@ -4,7 +4,6 @@
  * their places in the text are. Each order here is a permutation, and a proof is right for any one.
  */
 
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Initialisation, Model, Type } from "../../typed/ir/ir.js";
 import { hasPart } from "../../typed/ir/visit.js";
@@ -24,7 +23,7 @@ export type MemberOrder = readonly OrderedVariant[];
 const orders = new WeakMap<Model, StructuralOrder>();
 
 export function orderOf(model: Model): StructuralOrder {
-  return cached(orders, model, () => new StructuralOrder(model));
+  return orders.getOrInsertComputed(model, () => new StructuralOrder(model));
 }
 
 /** Like `items.map`, but calls `change` in the order of `positions`, which has each position once. */

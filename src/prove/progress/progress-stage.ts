@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Trace } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
@@ -105,7 +104,9 @@ export class ProgressStage {
   #deadlockIn(end: LineProof | undefined, result: ProofResult): ProofVerdict | undefined {
     const scope = this.#scopeOf(result);
     // Only some calls have reports of progress.
-    return end?.trace && cached(this.#deadlocks, end.trace, () => uncounted(() => confirmDeadlock(end, scope)));
+    return (
+      end?.trace && this.#deadlocks.getOrInsertComputed(end.trace, () => uncounted(() => confirmDeadlock(end, scope)))
+    );
   }
 
   /** The explanations of the other stages quote generated formulas, so they are left out. */
@@ -121,8 +122,8 @@ export class ProgressStage {
   }
 
   #flawOf(premise: string, trace: Trace, size: Size | undefined): Flaw | undefined {
-    const known = cached(this.#flaws, trace, () => new Map());
-    return cached(known, premise, () =>
+    const known = this.#flaws.getOrInsertComputed(trace, () => new Map());
+    return known.getOrInsertComputed(premise, () =>
       explainFlaw((size ? this.problem.at(size) : this.problem).model, premise, trace),
     );
   }

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { first, race, staying } from "../../search/walk/policies.js";
 import { Random } from "../../search/walk/random-walk.js";
@@ -78,7 +77,7 @@ export class Sampler {
     const drawn = new Map<string, State>();
     for (let left = count; left > 0; left--)
       for (const state of this.#walkDeeply(length, random))
-        if (left-- > 0 && !this.#seen.has(state.key)) cached(drawn, state.key, state.decode);
+        if (left-- > 0 && !this.#seen.has(state.key)) drawn.getOrInsertComputed(state.key, state.decode);
     return [...drawn.values()];
   }
 
@@ -118,7 +117,7 @@ export class Sampler {
     const weights = new Map<number, number>();
     const delayOf = ({ transition }: Reached): number =>
       ((1 + random.below(64)) * Math.sqrt(1 + (this.#taken.get(transition) ?? 0))) /
-      cached(weights, transition, () => 8 ** random.below(3));
+      weights.getOrInsertComputed(transition, () => 8 ** random.below(3));
     const successorsOf = (from: Reached | undefined): Reached[] => race(this.#movesFrom(from, random), delayOf);
     let state: Reached | undefined;
     for (state of walkFrom(undefined, successorsOf, first, length)) {

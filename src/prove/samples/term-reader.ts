@@ -1,5 +1,4 @@
 import { Map as ImmutableMap } from "immutable";
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { catchFault } from "../../engine/transition-system.js";
 import { compileQueries } from "../../steps/compile-queries.js";
@@ -85,9 +84,9 @@ export class TermReader {
     const uses = new Map<string, Use>();
     const useOf = (names: readonly string[]): Use => {
       const own = binders.filter(({ name }) => names.includes(name));
-      return cached(uses, bindersText(own), (text) => {
+      return uses.getOrInsertComputed(bindersText(own), (text) => {
         const empty: Family = { binders: text, texts: [...PADDING], numbers: new Map(), elements: new Map() };
-        const family = cached(this.#families, text, () => empty);
+        const family = this.#families.getOrInsert(text, empty);
         return { family, binders: own.map((each) => binders.indexOf(each)), copies: [] };
       });
     };
@@ -107,7 +106,7 @@ export class TermReader {
 
   #enumerate(plan: Plan, depth: number, frame: Frame, visit: () => void): void {
     for (const use of present(plan.uses[depth])) {
-      const numbers = cached(use.family.numbers, this.#keyOf(use), () => this.#numbersOf(use, frame));
+      const numbers = use.family.numbers.getOrInsertComputed(this.#keyOf(use), () => this.#numbersOf(use, frame));
       for (const { from, to } of use.copies) plan.row[to] = numbers[from] ?? Number.NaN;
     }
     const set = plan.sets[depth];
@@ -115,11 +114,13 @@ export class TermReader {
       visit();
       return;
     }
-    cached(set.family.elements, this.#keyOf(set), () => this.#elementsOf(set, frame)).forEach((element, position) => {
-      this.#chosen[depth] = element;
-      this.#positions[depth] = position;
-      this.#enumerate(plan, depth + 1, frame, visit);
-    });
+    set.family.elements
+      .getOrInsertComputed(this.#keyOf(set), () => this.#elementsOf(set, frame))
+      .forEach((element, position) => {
+        this.#chosen[depth] = element;
+        this.#positions[depth] = position;
+        this.#enumerate(plan, depth + 1, frame, visit);
+      });
   }
 
   #keyOf({ binders }: Use): number {
@@ -148,7 +149,9 @@ export class TermReader {
       this.work += present(sizes[at]) / 12;
       const value = valueOrNone(item, frame);
       if (value === null) return Number.NaN;
-      return typeof value === "object" ? cached(this.#identities, value, () => this.#identities.size) : Number(value);
+      if (typeof value !== "object") return Number(value);
+      const identity = this.#identities.get(value);
+      return identity ?? this.#identities.set(value, this.#identities.size).size - 1;
     });
   }
 }

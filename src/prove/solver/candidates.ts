@@ -18,7 +18,7 @@ export class Candidates {
   ) {
     for (const node of nodes) {
       if (!node.symbol) continue;
-      if (!this.applications.has(node.symbol)) this.applications.set(node.symbol, []);
+      this.applications.getOrInsert(node.symbol, []);
       this.applications.get(node.symbol)?.push(node);
     }
   }

@@ -3,7 +3,6 @@
  * one. Equivalent conditions have the same chosen tuple.
  */
 
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Choice, Term, TermNode, Variable } from "../terms/term.js";
 import {
@@ -68,18 +67,18 @@ class Axioms {
       compared
         .slice(0, at)
         .filter(({ choice }) => choice.chooser === one.choice.chooser)
-        .map((other) => cached(one.comparisons, other, () => comparisonOf(one, other))),
+        .map((other) => one.comparisons.getOrInsertComputed(other, () => comparisonOf(one, other))),
     );
     return [...[...uses].map(({ axiom }) => axiom), ...comparisons];
   }
 
   #usesIn(formula: Term): readonly Use[] {
-    return cached(this.#byFormula, formula, () =>
+    return this.#byFormula.getOrInsertComputed(formula, () =>
       nodesOf([formula]).flatMap((node) => {
         const choice = node.symbol?.choice;
         if (choice === undefined) return [];
         const key = [idOf(choice), ...node.operands.map((each) => textOf(each, node.loose))].join();
-        return cached(this.#byCall, key, () => useOf(choice, node));
+        return this.#byCall.getOrInsertComputed(key, () => useOf(choice, node));
       }),
     );
   }

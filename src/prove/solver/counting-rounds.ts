@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { hasCount } from "../terms/count.js";
 import { le, nodesOf, type Term, type TermNode } from "../terms/term.js";
 import type { Assignment } from "./assignment.js";
@@ -57,7 +56,7 @@ export class CountingRounds {
     const formulas = [...this.formulas, ...this.#sums.values(), ...this.#comparisons.values()];
     const own = instances.relevantNodes(formulas, assignment);
     const sums = own.filter((node) => node.symbol?.summand && !this.#sums.has(node));
-    if (sums.length > 0) return sums.map((node) => cached(this.#sums, node, sumAxiom));
+    if (sums.length > 0) return sums.map((node) => this.#sums.getOrInsertComputed(node, sumAxiom));
     const plain = instances.axiomsAgainst(assignment, own, "query");
     if (plain.length > 0) return plain;
     const deep = instances.deepNodes(formulas, this.#counting.reasons(assignment), assignment);
@@ -90,7 +89,7 @@ export class CountingRounds {
       sums.flatMap((other) => {
         const key = `${one.id} ${other.id}`;
         if (this.#comparisons.has(key) || assignment.value(le(one, other)) !== false) return [];
-        const axiom = cached(this.#comparisons, key, () => comparisonAxiom(one, other));
+        const axiom = this.#comparisons.getOrInsertComputed(key, () => comparisonAxiom(one, other));
         return axiom === true ? [] : [axiom];
       }),
     );

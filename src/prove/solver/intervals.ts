@@ -1,6 +1,5 @@
 /* Interval arithmetic. A boolean is an interval within 0..1. */
 
-import { cached } from "../../base/cached.js";
 import { operate } from "../terms/evaluate.js";
 import type { Bounds, FunctionSymbol, Scalar, TermNode } from "../terms/term.js";
 import { type Assignment, defaultOf } from "./assignment.js";
@@ -31,10 +30,10 @@ function resultsOf(symbol: FunctionSymbol, ranges: readonly Bounds[], assignment
     const keys = ranges.map(({ low }, index) => (symbol.parameters[index] === "Bool" ? low === 1 : low));
     return point(assignment.call(symbol, keys));
   }
-  const ofAssignment = cached(hulls, assignment, () => new Map<FunctionSymbol, Map<string, Bounds>>());
-  const ofSymbol = cached(ofAssignment, symbol, () => new Map<string, Bounds>());
+  const ofAssignment = hulls.getOrInsertComputed(assignment, () => new Map<FunctionSymbol, Map<string, Bounds>>());
+  const ofSymbol = ofAssignment.getOrInsertComputed(symbol, () => new Map<string, Bounds>());
   const key = ranges.map(({ low, high }) => `${low}..${high}`).join();
-  return cached(ofSymbol, key, () => hullOfEntries(symbol, ranges, assignment));
+  return ofSymbol.getOrInsertComputed(key, () => hullOfEntries(symbol, ranges, assignment));
 }
 
 function hullOfEntries(symbol: FunctionSymbol, ranges: readonly Bounds[], assignment: Assignment): Bounds {

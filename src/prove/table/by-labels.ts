@@ -1,5 +1,3 @@
-import { cached } from "../../base/cached.js";
-
 const EQUATION = /^(forall [^:]*: )?([^=:]+) == ([^=:]+)$/;
 const INDICATOR = /^(?:(\d+) \* )?\(if (\S+) at (\S+) then 1 else 0\)$/;
 /** With one of these, a part between two plus signs may not be a summand of the equation. */
@@ -37,7 +35,7 @@ export function splitByLabels(formula: string): readonly string[] {
   const at = (labels: readonly string[]) =>
     `${[...processes]} at ${labels.length === 1 ? labels : `{${labels.join(", ")}}`}`;
   const byGain = new Map<number, string[]>();
-  for (const [label, gain] of gains) cached(byGain, gain, () => []).push(label);
+  for (const [label, gain] of gains) byGain.getOrInsert(gain, []).push(label);
   const cases = [...byGain].map(([gain, labels]) => `${at(labels)} => ${equation(gain)}`);
   return [...cases, `not ${at([...gains.keys()])} => ${equation(0)}`].map((each) => quantifier + each);
 }

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { ProofTable, TableCell, TableColumn } from "./result.js";
 
@@ -15,7 +14,7 @@ export function worstOf(cells: readonly TableCell[]): TableCell {
  */
 export function groupCalls(table: ProofTable, expanded: readonly string[] = []): ProofTable {
   const groups = new Map<string, number[]>();
-  for (const [at, { name, copyOf = name }] of table.columns.entries()) cached(groups, copyOf, () => []).push(at);
+  for (const [at, { name, copyOf = name }] of table.columns.entries()) groups.getOrInsert(copyOf, []).push(at);
   const shown = [...groups].flatMap(([name, sources]): { column: TableColumn; sources: number[] }[] => {
     const calls = sources.map((at) => ({ column: present(table.columns[at]), sources: [at] }));
     const { span } = present(calls[0]).column;

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Model } from "../../steps/model.js";
 import { isInvariant } from "../check/obligations.js";
@@ -101,7 +100,7 @@ function ranked(formulas: readonly string[], problem: Problem, table: ProofTable
     cells.flatMap(({ counterexample, at }, index) => {
       if (counterexample === undefined) return [];
       const { model } = at ? extended.at(at) : extended;
-      const runner = cached(runners, model, () => new Runner(model));
+      const runner = runners.getOrInsertComputed(model, () => new Runner(model));
       const state = runner.engine.stateOf(present(counterexample.trace.states[0]).values);
       return { name: { row, column: present(table.columns[index]).name }, runner, state };
     }),

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { SECOND_PROOFS } from "../../doubts/of-proofs.js";
 import type { SecondProof } from "../../doubts/second-proof.js";
@@ -117,7 +116,7 @@ class TableMaker {
   readonly #searches: Searches;
   readonly #arguments: readonly TableArgument[];
   readonly #untried: ProofTable["untried"];
-  readonly #flaws = new Map<Trace, LineFlaw | undefined>();
+  readonly #flaws = new Map<Trace, LineFlaw>();
   #room: number | undefined;
   #verdict: ProofVerdict | undefined;
   #reported = { activity: "", work: 0 };
@@ -290,7 +289,9 @@ class TableMaker {
   #flawOf(subject: Subject, trace: Trace, at: Size | undefined): LineFlaw | undefined {
     const { line, name } = present(this.#heads.get(subject));
     const { model } = at ? this.problem.at(at) : this.problem;
-    return line && cached(this.#flaws, trace, () => explainFlaw(model, name, trace));
+    const flaw = line && (this.#flaws.get(trace) ?? explainFlaw(model, name, trace));
+    if (flaw !== undefined) this.#flaws.set(trace, flaw);
+    return flaw;
   }
 
   async #explained(cell: Cell, checker: CellChecker): Promise<TableCell> {

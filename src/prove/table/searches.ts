@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Trace, TraceState } from "../../engine/result.js";
 import type { Model } from "../../steps/model.js";
@@ -98,7 +97,7 @@ export class Searches {
     if (result === undefined) return "unknown";
     if (!violationIn(result, subject)) return result.isExhaustive ? "unreachable" : "unknown";
     const list = () => reachabilityIn(present(this.#modelAt(at)), this.deadline.renewed(BRIEF_SECONDS));
-    return cached(this.#reachability, at, list)(trace);
+    return this.#reachability.getOrInsertComputed(at, list)(trace);
   }
 
   #modelAt(at: Size | undefined): Model | undefined {
@@ -131,7 +130,7 @@ function reachabilityIn(model: Model, deadline: Deadline): (trace: Trace) => Tab
       isComplete &&= expansion.isComplete;
       for (const state of statesOf(expansion)) {
         if (isSeen(state)) continue;
-        cached(byHash, state.hash, () => []).push(state);
+        byHash.getOrInsert(state.hash, []).push(state);
         queue.push(state);
       }
     }

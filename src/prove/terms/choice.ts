@@ -4,7 +4,6 @@
  * quantifier around it has its own solution, and conditions of one shape share their functions.
  */
 
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Choice, FunctionSymbol, Term, TermNode, Variable } from "./term.js";
 import { apply, functionSymbol, isNode, keyOf, nodesOf, replace, sortOf } from "./term.js";
@@ -16,7 +15,7 @@ export class Chooser {
   /** Returns a term for each unknown. Only `withChoiceAxioms` tells a solver that they satisfy the condition. */
   solutionOf(unknowns: readonly Variable[], condition: Term): readonly Term[] {
     const { shape, parts } = shapeOf(condition, unknowns);
-    const { symbols } = cached(this.#byShape, shape, () => this.#newChoice(unknowns, condition, parts));
+    const { symbols } = this.#byShape.getOrInsertComputed(shape, () => this.#newChoice(unknowns, condition, parts));
     return symbols.map((symbol) => apply(symbol, parts));
   }
 
@@ -46,7 +45,8 @@ function shapeOf(condition: Term, unknowns: readonly Variable[]) {
     const line = [node.symbol?.id ?? node.operator, node.sort, ...node.operands.map(nameOf)].join(" ");
     return `t${lines.push(line)}`;
   };
-  const nameOf = (term: Term): string => (isNode(term) ? cached(names, term, () => define(term)) : keyOf(term));
+  const nameOf = (term: Term): string =>
+    isNode(term) ? names.getOrInsertComputed(term, () => define(term)) : keyOf(term);
   const root = nameOf(condition);
   return { shape: [...lines, root].join(), parts };
 }

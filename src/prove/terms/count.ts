@@ -5,7 +5,6 @@
  * A sum is a count in which each x has a weight.
  */
 
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { FunctionSymbol, Term, TermNode, Variable } from "./term.js";
 import {
@@ -118,8 +117,8 @@ function countWithin(low: Term, high: Term, x: Variable, term: Term): Term {
   const isFixed = fixedIn([term], x);
   const { text, parts, build } = shapeOf(term, [x], isFixed);
   const used = nodesOf([term], (node) => !isFixed(node)).flatMap(({ symbol }) => symbol ?? []);
-  const byShape = cached(symbols, used.sort((a, b) => b.id - a.id)[0] ?? symbols, () => new Map());
-  const symbol = cached(byShape, text, (): FunctionSymbol => {
+  const byShape = symbols.getOrInsertComputed(used.sort((a, b) => b.id - a.id)[0] ?? symbols, () => new Map());
+  const symbol = byShape.getOrInsertComputed(text, (): FunctionSymbol => {
     const parameters = [low, high, ...parts].map(sortOf);
     if (term.sort === "Int")
       return { ...functionSymbol("sum", parameters, "Int"), summand: (all, element) => build(all.slice(2), element) };

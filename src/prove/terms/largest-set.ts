@@ -7,7 +7,6 @@
  * `exists f: forall k: P(k, f(k))` is `forall k: exists v: P(k, v)`.
  */
 
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { countOf, put } from "./count.js";
 import type { FunctionSymbol, Term, TermNode, Variable } from "./term.js";
@@ -162,7 +161,7 @@ class Uses {
   occursIn(term: Term): boolean {
     if (!isNode(term) || term.id < this.set.id) return false;
     const isInside = () => [...term.operands, ...this.#partsOf(term)].some((part) => this.occursIn(part));
-    return term.symbol === this.set || cached(this.#occurs, term, isInside);
+    return term.symbol === this.set || this.#occurs.getOrInsertComputed(term, isInside);
   }
 
   /** True only if a larger set cannot make the term smaller, or with `isRising` false, larger. False is below true. */
@@ -171,7 +170,7 @@ class Uses {
     const along = (part: Term): boolean => this.isMonotone(part, isRising);
     const against = (part: Term): boolean => this.isMonotone(part, !isRising);
     const [a, b, c] = term.operands as [Term, Term, Term];
-    return cached(this.#monotone, `${term.id} ${isRising}`, () => {
+    return this.#monotone.getOrInsertComputed(`${term.id} ${isRising}`, () => {
       switch (term.operator) {
         case "and":
         case "or":
@@ -233,7 +232,7 @@ class Uses {
   replaced(root: Term, has: (element: readonly Term[]) => Term, refuse: () => never): Term {
     const done = new Map<Term, Term>();
     const visit = (term: Term): Term =>
-      isNode(term) && this.occursIn(term) ? cached(done, term, () => change(term)) : term;
+      isNode(term) && this.occursIn(term) ? done.getOrInsertComputed(term, () => change(term)) : term;
     const change = (node: TermNode): Term => {
       const { symbol, operands } = node;
       if (node.operator === "forall") {

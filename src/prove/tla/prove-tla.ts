@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { causeOf } from "../../base/cause.js";
 import { present } from "../../base/present.js";
 import type { SpecInput } from "../../tla/core.js";
@@ -268,7 +267,7 @@ function restate(found: ProofResult, { proof, selected, printed, search }: Task)
     errors,
     ...(openLemmas && { openLemmas }),
     lemmas: undefined,
-    conjectures: lemmas && cached(printed, lemmas, () => tlaLemmas(lemmas, model.spec, translation)),
+    conjectures: lemmas && printed.getOrInsertComputed(lemmas, () => tlaLemmas(lemmas, model.spec, translation)),
     notProved: [
       { kind: "deadlock", name: "deadlock" },
       ...invariants.map((name) => ({ kind: "invariant" as const, name })),

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { withCause } from "../../base/cause.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { compileTla } from "../../languages/tla/language.js";
@@ -153,8 +152,8 @@ export class TranslatedProof {
   verdict(verdict: ProofVerdict, claim: string | undefined, range: EveryRange | undefined): ProofVerdict {
     const { status, reason, cause, refusal, uses = [], usesLemmas, noInitialState, mayBeEmpty } = verdict;
     if (status === "fails") {
-      const replays = cached(this.#replays, claim, () => new Map<object, ProofVerdict>());
-      return cached(replays, verdict.trace ?? verdict, () => this.#replay(verdict, claim));
+      const replays = this.#replays.getOrInsertComputed(claim, () => new Map<object, ProofVerdict>());
+      return replays.getOrInsertComputed(verdict.trace ?? verdict, () => this.#replay(verdict, claim));
     }
     if (refusal !== undefined) return refusedVerdict(this.refusal(refusal));
     if (noInitialState !== undefined)
@@ -187,7 +186,8 @@ export class TranslatedProof {
 
   /** Returns undefined if the evaluator does not take the step. */
   counterexample(given: CounterexampleToInduction, claim: string | undefined): CounterexampleToInduction | undefined {
-    return cached(this.#counterexamples, given, () => ({ found: this.guard.counterexample(given, claim) })).found;
+    return this.#counterexamples.getOrInsertComputed(given, () => ({ found: this.guard.counterexample(given, claim) }))
+      .found;
   }
 
   #obstacle({ step, conjunct }: ProofObstacle, claim: string | undefined): ProofObstacle {

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Access, Binder, Binding, Block, Expr, ExprNode, Model, Pattern, Statement } from "../../typed/ir/ir.js";
 import { eachChild, eachStatement, ownExpressions, subpatternsOf } from "../../typed/ir/visit.js";
@@ -77,12 +76,12 @@ export class Sort {
     kept.isAmount ||= merged.#marks.isAmount;
     for (const kind of ["constants", "moduli", "offsets"] as const)
       for (const text of merged.#marks[kind]) kept[kind].add(text);
-    for (const [name, part] of merged.#parts) cached(kept.root.#parts, name, () => part).join(part);
+    for (const [name, part] of merged.#parts) kept.root.#parts.getOrInsert(name, part).join(part);
     return kept;
   }
 
   #part(name: string): Sort {
-    return cached(this.root.#parts, name, () => new Sort());
+    return this.root.#parts.getOrInsertComputed(name, () => new Sort());
   }
 }
 
@@ -129,7 +128,7 @@ export class Flow {
   }
 
   of(expr: Expr): Sort {
-    return cached(this.expressions, expr, () => {
+    return this.expressions.getOrInsertComputed(expr, () => {
       if (expr.kind === "and") for (const each of orderOf(this.#model).sorted(conjunctsIn(expr))) this.of(each);
       eachChild(expr, (child) => this.of(child));
       if ("binders" in expr) this.#bind(expr.binders);
@@ -157,7 +156,7 @@ export class Flow {
   }
 
   #sortNamed(name: string): Sort {
-    return cached(this.#named, name, () => new Sort());
+    return this.#named.getOrInsertComputed(name, () => new Sort());
   }
 
   #join(sort: Sort, ...exprs: readonly (Expr | undefined)[]): Sort {

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Process, Variable } from "../../typed/ir/ir.js";
 import { type Abbreviations, sizeOfText } from "./atom.js";
 
@@ -15,7 +14,7 @@ export function abbreviationsOf({ labels }: Process, targets: ReadonlySet<number
   for (const { name, copyOf } of labels.filter((_, label) => targets.has(label))) {
     if (copyOf === undefined) continue;
     const ofCalls = copyOf.calls.flatMap(({ procedure, path }) => [procedure, path]);
-    for (const each of new Set([...ofCalls, copyOf.name])) cached(meanings, each, () => []).push(name);
+    for (const each of new Set([...ofCalls, copyOf.name])) meanings.getOrInsert(each, []).push(name);
   }
   return [...meanings].sort(
     ([one, some], [other, others]) => others.length - some.length || sizeOfText(one) - sizeOfText(other),

@@ -1,5 +1,4 @@
 import { leastEnough } from "../../base/bounds.js";
-import { cached } from "../../base/cached.js";
 import type { Receiver } from "../../engine/lanes.js";
 import { explainHistory } from "../history/phrases.js";
 import { type Arrow, drawSpaceTime, type SpaceTimeDiagram } from "../messages/space-time-diagram.js";
@@ -36,7 +35,7 @@ export function formatMermaid(titled: TitledTrace, receivers?: readonly Receiver
   const accountAt = lazyAccountsOf({ ...titled.trace, omitted: 0 }, diagram);
   const accounts = new Map<number, StepAccount | undefined>();
   const draw = (count: number): string =>
-    drawSteps(titled, diagram, (state) => cached(accounts, state, accountAt), count);
+    drawSteps(titled, diagram, (state) => accounts.getOrInsertComputed(state, accountAt), count);
   const most = Math.min(diagram.steps.length, MAX_STEPS);
   const whole = draw(most);
   if (whole.length <= MAX_TEXT || most === 0) return whole;

@@ -184,8 +184,7 @@ export class Actors {
   /** Returns the index of the part that names the receiver in the channel's keys of this length. */
   #receiverAt(channel: string, parts: number): number | undefined {
     const name = `${parts} ${channel}`;
-    if (!this.#receivers.has(name)) this.#receivers.set(name, this.#findReceiver(channel, parts));
-    return this.#receivers.get(name);
+    return this.#receivers.getOrInsertComputed(name, () => this.#findReceiver(channel, parts));
   }
 
   #findReceiver(channel: string, parts: number): number | undefined {

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { type End, hasWord, isNameOfData, type WordGroup } from "../../base/words.js";
 import type { Datum } from "../../engine/datum.js";
 import type { MessageEvent, TraceStep } from "../../engine/result.js";
@@ -374,7 +373,7 @@ class StepReader {
     if (step.kind !== "action" || this.#participantsIn(step).length > 0) return false;
     // A receiver that ignores a stale message has read its own state.
     if (step.actor !== undefined || (step.variables?.length ?? 0) > 1) return false;
-    return cached(this.#isIdle, step.name, () =>
+    return this.#isIdle.getOrInsertComputed(step.name, () =>
       this.#moves.every(
         (move, at) =>
           move.step.name !== step.name ||

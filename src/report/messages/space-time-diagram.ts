@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { actorKeyOf, asLabelStep } from "../../engine/label-step.js";
 import type { Receiver } from "../../engine/lanes.js";
 import type { MessageEvent, Trace, TraceStep } from "../../engine/result.js";
@@ -246,7 +245,7 @@ class Messages {
   #add(event: MessageEvent, sender?: string, sent?: number): SentMessage {
     const message = createMessage(event, sender, sent);
     this.#all.push(message);
-    cached(this.#equal, identify(event), () => []).push(message);
+    this.#equal.getOrInsert(identify(event), []).push(message);
     return message;
   }
 

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { SpecData } from "../../base/spec-data.js";
 import { checksum } from "../../base/text-checksum.js";
 import type { Status } from "../../engine/result.js";
@@ -78,7 +77,8 @@ function shortPathsOf(spec: SpecWithData): ReadonlyMap<string, string> {
   const files = data.files.map(({ path }) => path);
   const marks = new Map<string, string>();
   // A string of PlusCal has only ASCII characters.
-  const markOf = (folder: string) => cached(marks, folder, () => `...${marks.size === 0 ? "" : marks.size + 1}`);
+  const markOf = (folder: string) =>
+    marks.getOrInsertComputed(folder, () => `...${marks.size === 0 ? "" : marks.size + 1}`);
   for (const path of outerPathsOf(spec, data).sort((one, other) => one.length - other.length)) {
     if ([...paths.keys()].some((known) => isBelow(path, known))) continue;
     const isFolder = files.some((file) => isBelow(file, path));

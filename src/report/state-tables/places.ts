@@ -1,5 +1,4 @@
 /* Replaces `pc` and `stack` of a PlusCal algorithm by the places of its processes, in the words of a trace. */
-import { cached } from "../../base/cached.js";
 import type { Datum } from "../../engine/datum.js";
 import type { TraceVariable } from "../../engine/result.js";
 import { formatPlace, isInRecursion, type Position, positionsIn } from "../algorithm-state.js";
@@ -39,6 +38,6 @@ export class Places {
   }
 
   #positionsIn(values: readonly Datum[]): readonly Position[] {
-    return cached(this.#positions, values, () => positionsIn({ variables: this.#declared }, values));
+    return this.#positions.getOrInsertComputed(values, () => positionsIn({ variables: this.#declared }, values));
   }
 }

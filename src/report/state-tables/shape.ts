@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Datum } from "../../engine/datum.js";
 import { hasForm } from "../plain-data.js";
 import { currentNotation, formatDatum, formatKey } from "../values.js";
@@ -73,7 +72,7 @@ export class Shape {
     if ("function" in datum) {
       for (const [key, value] of datum.function) {
         const text = formatKey(key);
-        const known = cached(this.keys, text, () => ({ key, isUsed: false }));
+        const known = this.keys.getOrInsert(text, { key, isUsed: false });
         known.isUsed ||= !isBlank(value);
         width += text.length + this.element.add(value) + entrySigns;
       }
@@ -86,7 +85,7 @@ export class Shape {
       const fields = fieldsOf(datum);
       const hasNames = "record" in datum || ("variant" in datum && fields.length > 2);
       for (const [name, value] of fields) {
-        const field = cached(this.fields, name, () => new Shape());
+        const field = this.fields.getOrInsertComputed(name, () => new Shape());
         if (name === KIND && hasForm(value, "variant")) width += field.#addName(value.variant);
         else width += field.add(value) + 2 + (hasNames ? name.length + fieldArrow.length : 0);
       }

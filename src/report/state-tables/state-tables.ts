@@ -96,8 +96,7 @@ export class StateTables {
   /** Returns the parts that can be graphs, those with several arrows per node first. */
   #possibleGraphs(parts: readonly Part[]): readonly Drawn[] {
     const possible = parts.flatMap((part) => {
-      const pointers = this.#pointers.get(part.id) ?? new Pointers();
-      this.#pointers.set(part.id, pointers);
+      const pointers = this.#pointers.getOrInsertComputed(part.id, () => new Pointers());
       pointers.update(part, this.#survey.states);
       return pointers.isPossible ? [{ part, pointers }] : [];
     });

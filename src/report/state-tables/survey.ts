@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Datum } from "../../engine/datum.js";
 import { waitingWritesIn } from "../../engine/memory/buffers.js";
 import type { ShowLine, TraceState, TraceVariable } from "../../engine/result.js";
@@ -73,8 +72,8 @@ export class Survey {
     this.#seen.add(state);
     this.#places.add(state.values);
     if (this.#states.push(state) === 1 && currentNotation().recordIsFunction) this.#findFunctionsOnStrings(state);
-    for (const name of cached(showsByState, state, showsOf).keys())
-      cached(this.#sources, `show ${name}`, () => showSource(name, state));
+    for (const name of showsByState.getOrInsertComputed(state, showsOf).keys())
+      this.#sources.getOrInsertComputed(`show ${name}`, () => showSource(name, state));
     let width = 1;
     for (const { shape, read } of this.#sources.values()) width += shape.add(read(state) ?? null);
     this.#stateWidth = width;
@@ -159,7 +158,7 @@ function showSource(name: string, example: State): Source {
     process: undefined,
     isProse: example.shows.some((line) => nameOf(line) === name && hasForm(line.value, "said")),
     shape: new Shape(),
-    read: (state) => cached(showsByState, state, showsOf).get(name),
+    read: (state) => showsByState.getOrInsertComputed(state, showsOf).get(name),
   };
 }
 

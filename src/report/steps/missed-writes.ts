@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { waitingWritesIn } from "../../engine/memory/buffers.js";
 import type { Trace } from "../../engine/result.js";
 import type { BufferedWrite } from "../../engine/trace-step.js";
@@ -34,7 +33,7 @@ export function findMissedWrites(trace: Trace, { steps }: SpaceTimeDiagram): rea
     if (taken === undefined) return [];
     const { step } = taken;
     const process = formatLane(step.lane ?? { name: step.name, value: step.arguments[0] });
-    const own = cached(queues, process, (): WaitingWrite[] => []);
+    const own = queues.getOrInsert(process, []);
     const others = [...queues.values()].filter((queue) => queue !== own);
     const [before] = valuesAround(trace, state);
     const cells = accessesOf(trace, step)

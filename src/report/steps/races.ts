@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Trace, TraceStep } from "../../engine/result.js";
 import type { SpaceTimeDiagram } from "../messages/space-time-diagram.js";
@@ -91,13 +90,14 @@ export function findRaces(trace: Trace, { steps, slots }: SpaceTimeDiagram): rea
       const isOrdered = (clock.get(read.actor) ?? 0) >= read.state;
       const hasStopped = (lastSteps.get(read.actor) ?? 0) < state;
       if (hasStopped && (isOrdered || isActionOfParticipant(steps[read.state]?.step))) harmless.add(race);
-      else if (isOrdered) cached(undecided, read.actor, () => new Set<OrderedRace>()).add({ ...read, race });
+      else if (isOrdered)
+        undecided.getOrInsertComputed(read.actor, () => new Set<OrderedRace>()).add({ ...read, race });
     }
     for (const read of certain) {
       const { slot, keys, seen } = read;
       const reads = lastReads[slot];
       if (reads === undefined) continue;
-      const own = cached(reads, identify(keys[0]), () => new Map<string, LastRead>());
+      const own = reads.getOrInsertComputed(identify(keys[0]), () => new Map<string, LastRead>());
       const id = JSON.stringify([actor, keys]);
       const replaced = writes
         .filter((write) => isWithin(write, read))

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { joinArms } from "../../engine/abi/arm-sets.js";
 import { isFailure, isOfState, keyOf } from "./events.js";
 import type { FlagName, Flags } from "./expander.js";
@@ -92,7 +91,7 @@ function eventsOf(plan: SearchPlan, earlier: readonly ClusterEvent[], results: r
   const ofStates = found.filter(isOfState);
   const ofSteps = !plan.continue && ofStates.some(isFailure) ? [] : found.filter((event) => !isOfState(event));
   const first = new Map<string, ClusterEvent>();
-  for (const event of [...earlier, ...ofStates, ...ofSteps]) cached(first, keyOf(event.happening), () => event);
+  for (const event of [...earlier, ...ofStates, ...ofSteps]) first.getOrInsert(keyOf(event.happening), event);
   return [...first.values()];
 }
 

@@ -182,7 +182,7 @@ class Job implements Receiver {
   happened(happening: Happening, index: number): void {
     const key = keyOf(happening);
     const { level } = this.#request;
-    if (!this.#events.has(key)) this.#events.set(key, { happening, place: { level, batch: this.#batch, index } });
+    this.#events.getOrInsert(key, { happening, place: { level, batch: this.#batch, index } });
   }
 
   get isFull(): boolean {

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { type CompiledModel, STEP_INVARIANT, TRUE } from "../../engine/abi/abi.js";
 import { SearchCounters } from "../../engine/search-counters.js";
@@ -151,7 +150,7 @@ export class Covering {
     const { counters, states } = this;
     const depth = (from?.depth ?? 0) + 1;
     const state = { packed, messages, number: states.length, from: from?.number, branch, depth, isOpen: false };
-    const rivals = cached(this.#maximal, rest, () => []);
+    const rivals = this.#maximal.getOrInsert(rest, []);
     const covering = rivals.findIndex((each) => covers(each, state));
     counters.comparisons += covering < 0 ? 3 * rivals.length : covering + 1;
     if (covering >= 0) return undefined;

@@ -68,8 +68,7 @@ export class StateSplitter {
     let bits = 0n;
     for (let at = 0; at < all.length; at += words) {
       const message = all.subarray(at, at + words).join();
-      const bit = bitsByMessage.get(message) ?? 1n << this.#messageCount++;
-      bitsByMessage.set(message, bit);
+      const bit = bitsByMessage.getOrInsertComputed(message, () => 1n << this.#messageCount++);
       bits |= bit;
     }
     bitsByNode.set(node, bits);

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { type Copy, copyNow } from "../storage/row-file.js";
 import { type CopyErrand, PIECE_WORDS } from "./worker/copy-errand.js";
 import type { Workers } from "./workers.js";
@@ -55,6 +54,6 @@ export class Copier {
 
   #indexOf({ buffer }: Uint8Array): number {
     if (buffer instanceof ArrayBuffer) throw new Error("internal error: other workers cannot reach a buffer");
-    return cached(this.#buffers, buffer, () => this.#buffers.size);
+    return this.#buffers.getOrInsert(buffer, this.#buffers.size);
   }
 }

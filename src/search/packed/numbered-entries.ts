@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { FAILED_ACTOR } from "../../engine/abi/abi.js";
 import type { GraphValues } from "./graph-values.js";
@@ -51,7 +50,7 @@ export class EntryNumbering {
     writer.length = 0;
     present(form.writeValue).call(form, id, writer);
     const text = writer.bytes.subarray(0, writer.length).join();
-    const actor = cached(this.#actorsByForm, text, () => FAILED_ACTOR - 1 - this.#actorsByForm.size);
+    const actor = this.#actorsByForm.getOrInsertComputed(text, () => FAILED_ACTOR - 1 - this.#actorsByForm.size);
     if (this.#actorsById.size === 0) heap.onNextClear(() => this.#actorsById.clear());
     this.#actorsById.set(id, actor);
     return actor;

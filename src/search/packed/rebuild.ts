@@ -173,8 +173,7 @@ function byShard({ plan, worker }: Workers, states: Uint8Array): Iterable<readon
   const parts = new Map<number, { readonly bytes: Uint8Array; length: number }>();
   for (let at = 0; at < states.length; at += plan.state) {
     const shard = worker.call.shardOf(plan.states + at);
-    const part = parts.get(shard) ?? { bytes: new Uint8Array(states.length), length: 0 };
-    parts.set(shard, part);
+    const part = parts.getOrInsertComputed(shard, () => ({ bytes: new Uint8Array(states.length), length: 0 }));
     part.bytes.set(states.subarray(at, at + plan.state), part.length);
     part.length += plan.state;
   }

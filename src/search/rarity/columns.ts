@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { combine, isInBag, isLargeTree, KIND, lossyCache, type Tree } from "../../engine/abi/value-tree.js";
 import type { Ground } from "./ground.js";
 
@@ -104,7 +103,7 @@ export class Columns {
       const own = parts.map((_, at) => (value.keys[at]?.kind === KIND.name ? value.keys[at].leaf : at));
       this.#split(first, [...path, KEY], own, left);
     } else if (this.all.length < MAX_COLUMNS) {
-      const keySet = keys ? cached(this.#keySets, keys.join(), () => this.#keySets.size) : -1;
+      const keySet = keys ? this.#keySets.getOrInsert(keys.join(), this.#keySets.size) : -1;
       this.all.push({ path, keys, keySet, cells: keys?.length ?? 1, first: undefined, places: new Map() });
     }
   }

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { combine, type Tree } from "../../engine/abi/value-tree.js";
 import { PLAIN_DRAW } from "../../engine/draws.js";
@@ -70,7 +69,12 @@ class Graph {
 
   nodeOf({ words, draw }: Stop): Node {
     const key = words ? keyOfState(words) : Number.NaN;
-    return cached(this.#nodes, key, () => ({ words: words?.slice(), draw, failure: "unchecked", isInside: false }));
+    return this.#nodes.getOrInsertComputed(key, () => ({
+      words: words?.slice(),
+      draw,
+      failure: "unchecked",
+      isInside: false,
+    }));
   }
 
   stepsFrom(from: Node): readonly Step[] {
@@ -136,7 +140,7 @@ class Graph {
     ground.read(present(node.words));
     node.values = Array.from({ length: ground.variables }, (_, variable) => {
       this.#trees[variable] ??= new Map();
-      return cached(this.#trees[variable], ground.ids[variable] as number, () => ground.treeOf(variable));
+      return this.#trees[variable].getOrInsertComputed(ground.ids[variable] as number, () => ground.treeOf(variable));
     });
     return node.values;
   }

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
 import { NODE_HEADER, WORD_COUNT } from "../../engine/abi/heap-layout.js";
 import type { Form, StoredLayout } from "../../engine/abi/stored-layout.js";
@@ -41,7 +40,7 @@ function shapeOf(form: Form, start: number, kinds: Map<string, NodeShape>): Shap
 
 function nodeShapeOf(node: NonNullable<Form["node"]>, kinds: Map<string, NodeShape>): NodeShape {
   const known = (key: string, stride: number, element: () => Shape): NodeShape =>
-    cached(kinds, key, () => {
+    kinds.getOrInsertComputed(key, () => {
       const inner = element();
       return { kind: kinds.size, stride, element: inner };
     });

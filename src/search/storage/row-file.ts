@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Disk, DiskFile } from "./disk.js";
 
 /*
@@ -166,7 +165,7 @@ export class Rows {
   }
 
   #writable(chunk: number): Uint8Array {
-    return cached(this.#held, chunk, () => this.#chunks.take());
+    return this.#held.getOrInsertComputed(chunk, () => this.#chunks.take());
   }
 
   #copy(chunk: number, at: number, into: Uint8Array, copy = copyNow): void {
@@ -186,7 +185,7 @@ export class Rows {
 
   #fileOf(chunk: number, disk: Disk): DiskFile {
     const index = Math.floor(chunk / FILE);
-    return cached(this.#files, index, () => disk.create(`${this.#name}-${index}`));
+    return this.#files.getOrInsertComputed(index, () => disk.create(`${this.#name}-${index}`));
   }
 
   #removeFile(index: number): void {

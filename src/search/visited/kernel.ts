@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Memory } from "../../wasm/memory.js";
 import { importedMemory, Module } from "../../wasm/module-builder.js";
 import { Instance, MAX_PAGES } from "../runtime/instance.js";
@@ -41,7 +40,7 @@ export function instantiateKernel(words64: number, isShared: boolean, memory: Me
 
 /** Returns the code of a kernel, which each thread writes once. */
 export function prepareKernel(words64: number, isShared: boolean, keyWords64 = words64): Uint8Array<ArrayBuffer> {
-  return cached(kernels, `${words64} ${keyWords64} ${isShared}`, () => {
+  return kernels.getOrInsertComputed(`${words64} ${keyWords64} ${isShared}`, () => {
     const module = new Module(importedMemory(MAX_PAGES, isShared));
     writeLookUps(module, words64, keyWords64);
     writeGrowth(module, words64);

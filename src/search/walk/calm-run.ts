@@ -158,7 +158,7 @@ export class CalmRun {
     let due = this.#list(this.#isDue);
     for (const branch of due) {
       const message = this.#messageOf(branch);
-      if (!this.#senders.has(message)) this.#senders.set(message, this.#lastActor);
+      this.#senders.getOrInsert(message, this.#lastActor);
     }
     while (due.length > 0) {
       const branch = present(due[random.below(due.length)]);

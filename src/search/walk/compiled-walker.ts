@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { claimKinds, FALSE, FAULT, STEP_INVARIANT, TRUE } from "../../engine/abi/abi.js";
 import { type FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
@@ -192,7 +191,7 @@ export class CompiledWalker implements Walker {
   copyFrom(other: CompiledWalker): true {
     const [hosted, lowered] = this.#isHosted ? [this, other] : [other, this];
     const { instance, internedForms } = hosted.#loaded;
-    const form = cached(internedForms, lowered.#loaded, () =>
+    const form = internedForms.getOrInsertComputed(lowered.#loaded, () =>
       present(instance.evaluator).internedForm(lowered.#nodes()),
     );
     const address = hosted.code.plan.current;

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { ALL_ACTIONS, ANY_ACTION, type Draws } from "../../engine/draws.js";
 
 /** Runs an instance. Returns false if the visitor stopped. */
@@ -15,7 +14,7 @@ export class DrawnActions {
   constructor(groups: readonly number[]) {
     this.#count = groups.length;
     for (const [at, group] of groups.entries())
-      (group >= 0 ? cached(this.#wide, group, () => []) : this.#narrow).push(at);
+      (group >= 0 ? this.#wide.getOrInsert(group, []) : this.#narrow).push(at);
   }
 
   /** True if all instances run. */

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { BranchOrigin } from "../../engine/branch-origin.js";
 import { mix } from "../../engine/draws.js";
@@ -117,7 +116,8 @@ export function omitting(random: Random): Policy<Branches> {
     const kept: number[] = [];
     for (let branch = 0; count <= STORED_BRANCHES && branch < count; branch++) {
       const { transition, actor } = branches.originOf(branch);
-      if (!cached(transitions, transition, draw) && !cached(actors, actor, draw)) kept.push(branch);
+      if (!transitions.getOrInsertComputed(transition, draw) && !actors.getOrInsertComputed(actor, draw))
+        kept.push(branch);
     }
     return kept.length === 0 ? random.below(count) : present(kept[random.below(kept.length)]);
   };
@@ -153,7 +153,7 @@ export function habitual<Step>(random: Random, actorOf: (step: Step) => number) 
   const longestPause = 4 ** random.below(3);
   const habits = new Map<number, Habit>();
   const habitOf = (step: Step): Habit =>
-    cached(habits, actorOf(step), () => ({
+    habits.getOrInsertComputed(actorOf(step), () => ({
       due: -random.below(64),
       pause: random.below(longestPause),
       choice: random.below(2 ** 20),

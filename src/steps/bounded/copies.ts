@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { isInternal } from "../../engine/scopes.js";
 import { ALL_INTS, componentsOf, isUnboundedInt } from "../../engine/types.js";
@@ -145,7 +144,7 @@ class Flow {
         if (result !== undefined) return this.#ofLoop(expr);
         const levels = expr.arguments.map((each) => this.#of(each));
         for (const [at, each] of parameters.entries()) this.#bind([each], present(levels[at]));
-        return cached(this.#calls, `${expr.definition} ${levels}`, () => this.#of(body));
+        return this.#calls.getOrInsertComputed(`${expr.definition} ${levels}`, () => this.#of(body));
       }
       case "fold":
       case "recursiveCall":

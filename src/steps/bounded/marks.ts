@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { findingOn } from "../../engine/finding.js";
 import { transitionSources } from "../../typed/interpreter/semantics/successors.js";
@@ -68,7 +67,7 @@ export function withMarks(
     const mark = (markName: string, condition: () => Expr, then: Block = []): Block => {
       const finding = findingOn("step never taken", { name: markName, span, details: { isOfRung: true } });
       const add = (): number => arms.push({ kind: "if", span, reports: { finding, ifTaken: false } }) - 1;
-      const marks = [[cached(armsByName, markName, add)], []];
+      const marks = [[armsByName.getOrInsertComputed(markName, add)], []];
       return [t.statement("if", { condition: condition(), then, else: [], marks, isSilent: true })];
     };
     const isCounted = messages !== undefined && watched.includes(withRoom(name));

@@ -1,5 +1,4 @@
 import { type Axis, type Bounds, boundOf, withBound } from "../../base/bounds.js";
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { isLeftOut } from "../../base/shortcuts.js";
 import type { RisingBounds, Scout } from "../../engine/language.js";
@@ -104,7 +103,7 @@ export class Rising implements RisingBounds {
   }
 
   #historyOf(axis: Axis): History {
-    return cached(this.#histories, axis, () => ({ charged: 0, stride: 1, waited: 0, used: 0 }));
+    return this.#histories.getOrInsert(axis, { charged: 0, stride: 1, waited: 0, used: 0 });
   }
 
   #learn(axis: Axis, before: number, states: number, isUrgent: boolean): void {

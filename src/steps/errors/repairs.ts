@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { isInside } from "../../base/source.js";
 import type { BindingSymbol, ProcedureSymbol, ResolvedSpec, Routine } from "../names/symbols.js";
@@ -64,7 +63,7 @@ export class RepairWriter {
   newLabelAt(node: ast.Node, stem: string): string {
     const body = present(bodyAround(node, this.resolved));
     const own = labelsIn(body.body).map(({ name }) => name.text);
-    const taken = cached(this.#takenIn, body, () => new Set([...this.#nonLabels, ...own]));
+    const taken = this.#takenIn.getOrInsertComputed(body, () => new Set([...this.#nonLabels, ...own]));
     return takeName(stem, taken);
   }
 

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Ending } from "../../engine/ending.js";
@@ -32,7 +31,7 @@ export function findStops<S>({ system }: Engine<S>, start: S, knownDepth: number
   const constraints = Array.from({ length: system.constraints }, (_, at) => at);
   let left = MAX_STEPS;
   const add = (state: S, depth: number): boolean => {
-    const bucket = cached(visited, system.hash(state), () => []);
+    const bucket = visited.getOrInsert(system.hash(state), []);
     if (depth <= knownDepth + EXTRA_DEPTH && !bucket.some((each) => system.equals(each, state))) {
       bucket.push(state);
       if (constraints.every((at) => system.constraint(at, state) === true)) pending.push({ state, depth });

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { WrittenArm } from "../../typed/ir/ir.js";
 import type * as ast from "../syntax/ast.js";
 
@@ -22,6 +21,6 @@ export class ArmNumbers {
   }
 
   #numberOf(node: ast.Node, arm: WrittenArm): readonly number[] {
-    return cached(this.#numbers, node, () => (this.all.length < MAX_ARMS ? [this.all.push(arm) - 1] : []));
+    return this.#numbers.getOrInsertComputed(node, () => (this.all.length < MAX_ARMS ? [this.all.push(arm) - 1] : []));
   }
 }

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { limits } from "../../base/limits.js";
 import { present } from "../../base/present.js";
@@ -298,7 +297,7 @@ export class Context {
 
   /** Returns the same key for the same definition at the same types. */
   definitionKey(symbol: DefinitionSymbol, substitution: ReadonlyMap<TypeVariable, ir.Type>): string {
-    const id = cached(this.#definitionIds, symbol, () => this.#definitionIds.size);
+    const id = this.#definitionIds.getOrInsert(symbol, this.#definitionIds.size);
     return `${id} ${this.hasDisplayTypes} ${JSON.stringify([...substitution.values()])}`;
   }
 
@@ -317,7 +316,7 @@ export class Context {
     const built = this.#concreteNode(type);
     this.usesSymbolic ||= this.symbolic !== undefined && hasSymbolicBound(built);
     const key = JSON.stringify(built);
-    return cached(this.#types, key, () => built);
+    return this.#types.getOrInsert(key, built);
   }
 
   #concreteNode(type: Type): ir.Type {
@@ -336,7 +335,7 @@ export class Context {
         };
       case "variants":
       case "symmetric":
-        return cached(this.#named, type.declaration, (declaration) => this.#declarationType(declaration));
+        return this.#named.getOrInsertComputed(type.declaration, (declaration) => this.#declarationType(declaration));
       case "record":
         return {
           kind: "record",

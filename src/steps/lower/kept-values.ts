@@ -185,7 +185,7 @@ class KeptValues {
 
   #add(warning: Diagnostic): void {
     const { start } = present(warning.span);
-    if (!this.warnings.has(start)) this.warnings.set(start, warning);
+    this.warnings.getOrInsert(start, warning);
   }
 }
 

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { DeclaredComparison } from "../../base/claims.js";
 import { isInside } from "../../base/source.js";
 import type * as ir from "../../typed/ir/ir.js";
@@ -28,7 +27,7 @@ export function lowerNarration(
   inline: ast.Template | undefined,
   context: Context,
 ): ir.Narration {
-  const templates = cached(templatesBySpec, context.typed.resolved.spec, templatesIn);
+  const templates = templatesBySpec.getOrInsertComputed(context.typed.resolved.spec, templatesIn);
   const find = (word: ast.NarrationWord) =>
     templates.get(`${narratedName(owner, label)} ${word}`) ??
     templates.get(`${owner.text} ${word}`) ??
@@ -47,7 +46,7 @@ export function lowerNamedBranch(branch: ast.Branch, context: Context): ir.Named
   const owner = steppers.find((each) => isInside(span, each.span));
   // If a label has the same name, the entry is the label's.
   const hasEntry = owner && name && labelsIn(owner.body).every((label) => label.name.text !== name.text);
-  const templates = cached(templatesBySpec, spec, templatesIn);
+  const templates = templatesBySpec.getOrInsertComputed(spec, templatesIn);
   const find = (word: ast.NarrationWord) =>
     hasEntry ? templates.get(`${narratedName(owner.name, name)} ${word}`) : undefined;
   const { copy } = context;

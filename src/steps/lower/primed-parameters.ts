@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { isInside } from "../../base/source.js";
 import { ownLevelOf } from "../../typed/ir/analysis/levels.js";
 import type * as ir from "../../typed/ir/ir.js";
@@ -105,7 +104,7 @@ function readsState(expr: ir.Expr): boolean {
 }
 
 function usesOf(definition: ir.Definition, definitions: readonly ir.Definition[]): Uses {
-  return cached(usesByDefinition, definition, () => usesIn(definition.body, definitions));
+  return usesByDefinition.getOrInsertComputed(definition, () => usesIn(definition.body, definitions));
 }
 
 /** Adds to `later` the names from which the others there are computed. */

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { walkAsMember } from "../../typed/ir/analysis/accesses.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
@@ -59,7 +58,7 @@ export class Accesses {
   }
 
   #inDefinition(index: number): number {
-    return cached(this.#ofDefinitions, index, () => {
+    return this.#ofDefinitions.getOrInsertComputed(index, () => {
       const { body, result } = present(this.cells.model.definitions[index]);
       if (result === undefined) return this.inExpr(body);
       return this.cells.readsCell(body) ? SEVERAL : 0;

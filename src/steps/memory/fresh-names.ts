@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Binding } from "../../typed/ir/ir.js";
 
 /** Members without names. */
@@ -20,7 +19,7 @@ export function withFreshNames<T>(root: T, nextNumber: () => number): T {
   // A part that occurs twice remains one object.
   const copies = new Map<object, unknown>();
   const copy = (part: unknown): unknown =>
-    typeof part === "object" && part !== null ? cached(copies, part, copyMembers) : part;
+    typeof part === "object" && part !== null ? copies.getOrInsertComputed(part, copyMembers) : part;
   const copyMembers = (part: object): unknown => {
     if (Array.isArray(part)) return part.map(copy);
     if ("number" in part) return fresh.get(part.number) ?? part;

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Expr, Pattern, Statement, Type, VariantType } from "../../typed/ir/ir.js";
 import { BOOL } from "../../typed/ir/terms.js";
 import type { AddedVariable, Builder } from "./terms.js";
@@ -32,7 +31,7 @@ export class Log {
   }
 
   #variantOf(types: readonly Type[], slot?: number): number {
-    return cached(this.#numbers, JSON.stringify([types, this.separatesReads && slot]), () => {
+    return this.#numbers.getOrInsertComputed(JSON.stringify([types, this.separatesReads && slot]), () => {
       const fields = types.map((type, at) => ({ name: `f${at}`, type }));
       return this.#variants.push({ name: `E${this.#variants.length}`, fields }) - 1;
     });

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { findingOn } from "../../engine/finding.js";
 import { withoutCrash } from "../../typed/ir/crashes.js";
@@ -29,7 +28,10 @@ export function markProgress(model: Model, original: Model, splitSteps: readonly
     const { span } = step;
     const name = stepNameOf(step, original);
     const finding = findingOn(maySpin ? "step changes nothing" : "step never taken", { name, span });
-    cached(armsByName, name, () => arms.push({ kind: "if", span, reports: { finding, ifTaken: false } }) - 1);
+    armsByName.getOrInsertComputed(
+      name,
+      () => arms.push({ kind: "if", span, reports: { finding, ifTaken: false } }) - 1,
+    );
   }
 
   const isProgress = (statement: Statement, label: number): boolean => {

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
@@ -16,7 +15,9 @@ export function findNonAtomicSteps(model: Model): readonly Diagnostic[] {
   for (const { process, label } of findSplitSteps(cells)) {
     const { name, copyOf, body, span } = present(model.processes[process]?.labels[label]);
     const text = copyOf?.name ?? name;
-    cached(warnings, span.start, () => stepNotAtomic({ text, span }, firstUsesIn(withoutCrash(body), cells)));
+    warnings.getOrInsertComputed(span.start, () =>
+      stepNotAtomic({ text, span }, firstUsesIn(withoutCrash(body), cells)),
+    );
   }
   return [...warnings.values()];
 }
@@ -26,7 +27,7 @@ function firstUsesIn(body: Block, cells: Cells): ReadonlyMap<string, Span> {
   const { variables, channels, definitions } = cells.model;
   const uses = new Map<string, Span>();
   const add = (slot: number, span: Span): void => {
-    if (cells.isCell(slot)) cached(uses, present(variables[slot]).name, () => span);
+    if (cells.isCell(slot)) uses.getOrInsert(present(variables[slot]).name, span);
   };
   for (const statement of statementsIn(body)) {
     for (const expr of ownExpressions(statement))

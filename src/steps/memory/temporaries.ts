@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Block, Expr, Type } from "../../typed/ir/ir.js";
 import { withAnyBounds } from "../lower/range-checks.js";
@@ -16,7 +15,7 @@ export class Temporaries {
 
   /** Returns one that the current step does not use yet. Compiled code does not blank it, so assign it first. */
   take(type: Type): Temporary {
-    const known = cached(this.#byType, JSON.stringify(type), (): Temporary[] => []);
+    const known = this.#byType.getOrInsert(JSON.stringify(type), []);
     const temporary = known.find((each) => !this.#taken.has(each)) ?? this.#create(type);
     if (!known.includes(temporary)) known.push(temporary);
     this.#taken.add(temporary);

@@ -38,7 +38,7 @@ export function exportsOf({ declarations }: ast.Spec): Exports {
     // A call of `last` is one of the built-in function, even if a variable has that name.
     const mayBeCalled = used.kind !== "var" && used.kind !== "channel";
     for (const { name, kind } of [...(users.get(text) ?? []), ...((mayBeCalled && users.get(`${text}()`)) || [])])
-      if (!withheld.has(name.text)) withheld.set(name.text, { name, kind, needs: used.needs ?? used });
+      withheld.getOrInsert(name.text, { name, kind, needs: used.needs ?? used });
   }
   const isExported = (d: ast.Declaration): boolean =>
     EXPORTED.has(d.kind) && !(isCallable(d) && withheld.has(d.name.text));

@@ -62,9 +62,9 @@ export function flatten({ root, imported }: Loaded, shared: readonly Part[]): Fl
   for (const { part, name, wish } of wishes.toSorted((one, other) => one.rank - other.rank)) {
     const { text } = name;
     // A name that its file declares twice stays so, and is reported later.
-    const unique =
-      part.names.get(text) ?? takeName(taken.has(wish) ? `${part.module.spec.name.text}.${text}` : wish, taken);
-    part.names.set(text, unique);
+    const unique = part.names.getOrInsertComputed(text, () =>
+      takeName(taken.has(wish) ? `${part.module.spec.name.text}.${text}` : wish, taken),
+    );
     rename(name, unique);
   }
   const declarations = parts.flatMap((part) => part.declarations);

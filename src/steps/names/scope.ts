@@ -109,7 +109,7 @@ export class NameResolver {
     // The use may decide the type that the hint declares.
     if (use !== undefined) this.symbolOf.set(use, symbol);
     this.read.add(symbol);
-    if (!this.lostNames.has(symbol)) this.lostNames.set(symbol, diagnostic);
+    this.lostNames.getOrInsert(symbol, diagnostic);
   }
 
   isAmbiguous(symbol: AnySymbol | undefined): boolean {

@@ -1,6 +1,5 @@
 /* Finds which member of which process may send to each mailbox, and receive from it. */
 
-import { cached } from "../../base/cached.js";
 import { ORDERS } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import { catchFault } from "../../engine/transition-system.js";
@@ -76,7 +75,7 @@ export class MailboxEnds {
       const mailbox = key === undefined ? "" : this.#mailboxOf(key, channel, parameter, value);
       if (mailbox === undefined) continue;
       const begin = () => ({ end: { kind, channel, key, mailbox, position }, statements: new Set<Statement>() });
-      cached(groups, `${kind} ${channel} ${mailbox}`, begin).statements.add(statement);
+      groups.getOrInsertComputed(`${kind} ${channel} ${mailbox}`, begin).statements.add(statement);
     }
     return [...groups.values()].map(({ end, statements }) => ({ ...end, count: mostExecutions(statements, body) }));
   }
@@ -101,8 +100,8 @@ export class MailboxEnds {
   }
 
   #usersOf({ kind, channel, mailbox }: Pick<End, "kind" | "channel" | "mailbox">): Set<string> {
-    const ofChannel = cached(this.#users, `${kind} ${channel}`, () => new Map<string, Set<string>>());
-    return cached(ofChannel, mailbox, () => new Set());
+    const ofChannel = this.#users.getOrInsertComputed(`${kind} ${channel}`, () => new Map<string, Set<string>>());
+    return ofChannel.getOrInsertComputed(mailbox, () => new Set());
   }
 }
 

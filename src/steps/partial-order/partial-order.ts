@@ -8,7 +8,6 @@
  * This second case must end: a fully expanded state has to be reachable from every state. That is the cycle proviso.
  */
 
-import { cached } from "../../base/cached.js";
 import { ORDERS } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
@@ -51,7 +50,7 @@ function privateLabelsOf(process: number, model: Model, steps: PrivateSteps, mai
       const ends = mailboxes.endsIn(body, { process, index });
       if (!ends.every((end) => mailboxes.isExclusive(end))) continue;
       const key = ends.map(({ position, count }) => `${position} ${count}`).join();
-      cached(groups, key, () => ({ label, ends, members: [] })).members.push(member ?? null);
+      groups.getOrInsert(key, { label, ends, members: [] }).members.push(member ?? null);
     }
     return [...groups.values()].map((each) =>
       each.members.length === members.length ? { ...each, members: undefined } : each,

@@ -1,6 +1,5 @@
 /* Finds the labels whose steps nothing else can influence or observe, except through the messages that they move. */
 
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { isChange, type StateAccess, walkAsMember } from "../../typed/ir/analysis/accesses.js";
 import type { Block, Expr, Model, Process } from "../../typed/ir/ir.js";
@@ -72,7 +71,7 @@ export class PrivateSteps {
   #addLabelTest(expr: Expr): void {
     if (expr.kind === "variable" && this.#isLabel(expr.slot)) this.#observed.add(expr.slot);
     if (expr.kind === "at")
-      cached(this.#tested, present(this.#model.processes[expr.process]).pc, () => []).push(expr.labels);
+      this.#tested.getOrInsert(present(this.#model.processes[expr.process]).pc, []).push(expr.labels);
   }
 
   #isLabel(slot: number): boolean {

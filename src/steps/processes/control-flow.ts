@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { closureOf } from "../../base/closure.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { labelNeverReached, statementNeverReached } from "../errors/warnings.js";
@@ -29,11 +28,11 @@ class FlowSolver implements ControlFlow {
   constructor(readonly control: Control) {}
 
   arrive(from: Labels, end: string): void {
-    for (const label of from) cached(this.next, label, () => new Set()).add(end);
+    for (const label of from) this.next.getOrInsertComputed(label, () => new Set()).add(end);
   }
 
   run(from: Labels, s: ast.Statement): Labels {
-    for (const label of from) cached(this.statements, label, () => new Set()).add(s);
+    for (const label of from) this.statements.getOrInsertComputed(label, () => new Set()).add(s);
     return from;
   }
 

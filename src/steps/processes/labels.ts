@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { isInside, type Span } from "../../base/source.js";
 import { callInSingleStep, missingReturn, pathWithoutLabel, procedureWithoutLabel } from "../errors/calls.js";
@@ -111,7 +110,7 @@ const assumed = new WeakMap<Control, Control>();
 
 /** A call may do nothing because a `for` has no elements. Only a loop around such a call needs a further label. */
 function assumingElements(control: Control): Control {
-  return cached(assumed, control, () => ({ ...control, nonEmptyLoops: { has: () => true } }));
+  return assumed.getOrInsertComputed(control, () => ({ ...control, nonEmptyLoops: { has: () => true } }));
 }
 
 const assumedConstants = new WeakMap<Control, Control>();
@@ -119,7 +118,7 @@ const assumedConstants = new WeakMap<Control, Control>();
 /** Lowering checks the loops again, with the values of the constants. */
 function assumingConstants(control: Control): Control {
   const has = (loop: ast.Statement): boolean => control.nonEmptyLoops.has(loop) || control.constantLoops.has(loop);
-  return cached(assumedConstants, control, () => ({ ...control, nonEmptyLoops: { has } }));
+  return assumedConstants.getOrInsertComputed(control, () => ({ ...control, nonEmptyLoops: { has } }));
 }
 
 /** True if the block calls a procedure that lacks a label, which is reported there. */

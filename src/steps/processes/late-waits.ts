@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { isInside } from "../../base/source.js";
 import { type AnySymbol, isTemporary, isVarParameter, type ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
@@ -67,7 +66,7 @@ class WaitSearch {
     readonly isObserved: (name: string) => boolean,
     labelled: readonly Occurrence[],
   ) {
-    for (const each of labelled) cached(this.#labelled, each.statement, () => []).push(each);
+    for (const each of labelled) this.#labelled.getOrInsert(each.statement, []).push(each);
   }
 
   findIn({ statements }: ast.Block): WaitPlace | undefined {

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Control } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { blocksOf } from "../syntax/visit.js";
@@ -109,7 +108,7 @@ export function roundsOf({ body }: Loop, control: Control): Paths {
 const stepless = new WeakMap<Control, Map<ast.ProcedureDeclaration, boolean>>();
 
 export function mayTakeNoStep(procedure: ast.ProcedureDeclaration, control: Control): boolean {
-  const known = cached(stepless, control, () => new Map<ast.ProcedureDeclaration, boolean>());
+  const known = stepless.getOrInsertComputed(control, () => new Map<ast.ProcedureDeclaration, boolean>());
   if (!known.has(procedure)) {
     // Recursion, and a procedure without any label, are reported at the procedure alone.
     known.set(procedure, false);

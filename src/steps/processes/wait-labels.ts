@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { LateWait } from "../../base/late-wait.js";
 import { present } from "../../base/present.js";
 import { isInside, type Source } from "../../base/source.js";
@@ -49,8 +48,7 @@ function statementAt(depth: number, { statement, uses }: Occurrence): ast.Statem
 }
 
 function groupAt(depth: number, places: readonly Labelled[]): ReadonlyMap<ast.Statement, readonly Labelled[]> {
-  const groups = new Map<ast.Statement, Labelled[]>();
-  for (const place of places) cached(groups, statementAt(depth, place), () => []).push(place);
+  const groups = Map.groupBy(places, (place) => statementAt(depth, place));
   return groups;
 }
 
@@ -97,7 +95,7 @@ class LabelWriter {
     const texts = new Map(outer);
     for (const [, symbol] of this.#namesIn(body))
       if (symbol.kind === "binding" && isInside(symbol.node.span, body.span))
-        cached(texts, symbol, () => this.names.newName(symbol.name));
+        texts.getOrInsertComputed(symbol, () => this.names.newName(symbol.name));
     const lets = parameters.flatMap((parameter, at) => {
       const argument = present(use.arguments[at]);
       const value = this.#textOf(argument, outer);
@@ -107,7 +105,7 @@ class LabelWriter {
         texts.set(symbol, parameter.isVariable || /^\w+$/.test(value) ? value : `(${value})`);
         return [];
       }
-      return `let ${cached(texts, symbol, () => this.names.newName(parameter.name.text))} = ${value}`;
+      return `let ${texts.getOrInsertComputed(symbol, () => this.names.newName(parameter.name.text))} = ${value}`;
     });
     const edits = [...groupAt(depth, places)].map(([statement, group]) => this.#editOf(statement, group, depth, texts));
     return inOneLine([...lets, this.#textOf(body, texts, edits).slice(1, -1)].join("  "));

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { AccessWalk, walkAsMember } from "../../typed/ir/analysis/accesses.js";
 import type { Block, Expr, Model, Process, Statement, StatementNode } from "../../typed/ir/ir.js";
@@ -87,7 +86,8 @@ export function findLive(
       if (assignsWhole(statement, process) && !after.has(MAY_STAY)) slots.delete(statement.slot);
       else slots.add(statement.slot);
     }
-    for (const slot of cached(reads, statement, () => readsOf(ownExpressions(statement), model))) slots.add(slot);
+    for (const slot of reads.getOrInsertComputed(statement, () => readsOf(ownExpressions(statement), model)))
+      slots.add(slot);
     return slots;
   };
   repeatWhileGrowing(live, () => {

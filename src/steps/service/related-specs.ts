@@ -24,8 +24,7 @@ export class RelatedSpecs {
   ) {}
 
   document(uri: string): SpecDocument | undefined {
-    if (!this.#documents.has(uri)) this.#documents.set(uri, this.find(uri));
-    return this.#documents.get(uri);
+    return this.#documents.getOrInsertComputed(uri, () => this.find(uri));
   }
 
   /** Returns the specs that name one in an `import` or a `refines`. */

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { isError } from "../../base/diagnostic.js";
 import { rangeOf } from "../../base/editor/positions.js";
 import type { TextEdit, WorkspaceEdit } from "../../base/editor/protocol.js";
@@ -97,6 +96,6 @@ function newError(before: Analysis, after: Analysis): string | undefined {
 function meanings({ occurrences, fields }: Analysis): string {
   const first = new Map<object, number>();
   return [...occurrences, ...fields]
-    .map(({ named }, index) => `${named.kind} ${cached(first, named, () => index)}`)
+    .map(({ named }, index) => `${named.kind} ${first.getOrInsert(named, index)}`)
     .join();
 }

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { resultOrFault } from "../../engine/transition-system.js";
 import { holds } from "../../typed/interpreter/semantics/expressions.js";
@@ -210,7 +209,7 @@ export class Walker {
         continue;
       }
       path.push(next);
-      const alike = cached(groups, groupOf(next), (): number[] => []);
+      const alike = groups.getOrInsert(groupOf(next), []);
       for (const from of alike.slice(-MAX_COMPARED)) {
         const found = judge(path, from);
         if (found !== undefined) return found;
@@ -238,7 +237,7 @@ export class Walker {
 
   #ranked<T>(choices: readonly T[], name: string): readonly T[] {
     const rankAt = (at: number): number =>
-      cached(this.#priorities, `${name} ${at}`, () => this.#random()) + this.#noise * this.#random();
+      this.#priorities.getOrInsertComputed(`${name} ${at}`, () => this.#random()) + this.#noise * this.#random();
     countWork(choices.length);
     return choices
       .map((choice, at) => ({ choice, rank: rankAt(at) }))

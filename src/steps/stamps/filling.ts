@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { ORDERS } from "../../base/channel-order.js";
 import { closureOf } from "../../base/closure.js";
 import { present } from "../../base/present.js";
@@ -61,8 +60,8 @@ export function findFillingChannels(
   effort: number,
   familiesOf: (model: Model) => readonly StampFamily[],
 ): readonly number[] {
-  const results = cached(resultsByModel, model, () => new Map<number, readonly number[]>());
-  return cached(results, effort, () => {
+  const results = resultsByModel.getOrInsertComputed(model, () => new Map<number, readonly number[]>());
+  return results.getOrInsertComputed(effort, () => {
     const candidates = [...model.channels.keys()].filter((index) => mayFill(index, model));
     return candidates.length === 0 ? [] : new Filling(model, candidates, familiesOf(model)).find(effort);
   });

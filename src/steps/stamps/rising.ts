@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Distance, RealLoop, RisingRule } from "../../engine/language/loops.js";
 import type { Rise, Rising } from "../../engine/result.js";
@@ -49,8 +48,8 @@ export function risingRuleOf(model: Model, claims: readonly number[]): StampRule
     const stamps = stampVariant(model, claims, RECIPE);
     return stamps !== undefined && "families" in stamps && stamps.refused.length === 0 && new StampRule(model, stamps);
   };
-  const byClaims = cached(rules, model, () => new Map<string, StampRule | false>());
-  return cached(byClaims, claims.join(), infer) || undefined;
+  const byClaims = rules.getOrInsertComputed(model, () => new Map<string, StampRule | false>());
+  return byClaims.getOrInsertComputed(claims.join(), infer) || undefined;
 }
 
 class StampRule implements RisingRule<State> {
@@ -143,7 +142,7 @@ class StampRule implements RisingRule<State> {
     const slots = new Map<number, number[]>();
     for (const [slot, part] of this.#partsOf(first).parts.entries())
       for (const amount of amountsOf(part, present(this.#partsOf(last).parts[slot])))
-        cached(slots, amount, (): number[] => []).push(slot);
+        slots.getOrInsert(amount, []).push(slot);
     return slots;
   }
 
@@ -166,7 +165,7 @@ class StampRule implements RisingRule<State> {
 
   /** True if the constraint cannot tell the rounds apart either, as `next - serving <= 3` if both rise. */
   #staysInside(constraint: Constraint, loop: RealLoop<State>): boolean {
-    const stricter = cached(this.#stricter, constraint, () => {
+    const stricter = this.#stricter.getOrInsertComputed(constraint, () => {
       const { claims } = this.model;
       const asClaim = { ...constraint, kind: "invariant" } as const;
       const model = { ...this.model, claims: [...claims, asClaim] };
@@ -176,11 +175,11 @@ class StampRule implements RisingRule<State> {
   }
 
   #stateOf(values: Values): State {
-    return cached(this.#states, values, () => new State(values));
+    return this.#states.getOrInsertComputed(values, () => new State(values));
   }
 
   #partsOf(state: State): Parted {
-    return cached(this.#parted, state, () => {
+    return this.#parted.getOrInsertComputed(state, () => {
       const { families } = this.stamps;
       const parts = state.values.map((value, slot) => strip(value, slot, families, this.model.variables[slot]?.type));
       return { ...joinParts(parts, families), parts };

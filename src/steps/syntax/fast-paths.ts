@@ -1,5 +1,4 @@
 import type { Grammar } from "ohm-js";
-import { cached } from "../../base/cached.js";
 import { keepLessIfLong, LONG_TEXT, type MatchState } from "./long-texts.js";
 
 /*
@@ -151,7 +150,7 @@ function keepSubstitutions(application: Expression): void {
   const copies = new WeakMap<readonly Expression[], Expression>();
   const substitute = application.substituteParams.bind(application);
   application.substituteParams = (actuals) =>
-    actuals.length === 0 ? application : cached(copies, actuals, substitute);
+    actuals.length === 0 ? application : copies.getOrInsertComputed(actuals, substitute);
 }
 
 /** "empty" is a match of no text. */
@@ -168,8 +167,8 @@ function outcomeOf(expression: Expression, initial: string, grammar: Grammar): O
     return outcomeOf(args[0], initial, grammar) === "fails" ? "fails" : "unknown";
   if (ruleName) {
     const body = bodyOf(ruleName, grammar);
-    const known = cached(outcomes, body, () => new Map<string, Outcome>());
-    return cached(known, initial, () => outcomeOf(body, initial, grammar));
+    const known = outcomes.getOrInsertComputed(body, () => new Map<string, Outcome>());
+    return known.getOrInsertComputed(initial, () => outcomeOf(body, initial, grammar));
   }
   if (terms) return terms.every((term) => outcomeOf(term, initial, grammar) === "fails") ? "fails" : "unknown";
   for (const factor of factors ?? []) {
@@ -243,7 +242,7 @@ function skipperOf(input: Input): () => number {
     return end;
   };
   return () => {
-    if (!isAtPlain(input)) input.pos = cached(ends, input.pos, findEnd);
+    if (!isAtPlain(input)) input.pos = ends.getOrInsertComputed(input.pos, findEnd);
     examine(input, input.source[input.pos] === "/" ? 2 : 1);
     return input.pos;
   };

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type * as ast from "./ast.js";
 
 const operations = new WeakMap<ast.Statement, ast.ExprNode<"binary">>();
@@ -7,5 +6,5 @@ const operations = new WeakMap<ast.Statement, ast.ExprNode<"binary">>();
 export function setOperationOf(update: ast.StatementNode<"assign">): ast.ExprNode<"binary"> {
   const { target: left, value: right, span } = update;
   const operator = update.operator === "+" ? "union" : "\\";
-  return cached(operations, update, () => ({ kind: "binary", span, operator, left, right }));
+  return operations.getOrInsert(update, { kind: "binary", span, operator, left, right });
 }

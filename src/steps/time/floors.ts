@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Span } from "../../base/source.js";
 import { MAX_STORED_INT } from "../../typed/values/domain.js";
 import { Refusal } from "./errors.js";
@@ -35,7 +34,8 @@ export class Floors {
 
   /** Notes that a comparison changes when the value falls to `least`. */
   addTurn(least: number, { blurs }: Instant): void {
-    for (const [place, offset] of Object.entries(blurs)) cached(this.turns, place, () => new Set()).add(least - offset);
+    for (const [place, offset] of Object.entries(blurs))
+      this.turns.getOrInsertComputed(place, () => new Set()).add(least - offset);
   }
 
   addStore(store: Store): void {

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { hasSortedMailboxes } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import { programOf } from "../../typed/interpreter/semantics/program.js";
@@ -240,7 +239,9 @@ export class Inference {
       case "constant": {
         const value = programOf(this.model).constants[expr.index];
         if (typeof value === "number") return exactly(value);
-        return cached(this.#results, `${expr.index}`, () => of(present(this.model.constants[expr.index]).value));
+        return this.#results.getOrInsertComputed(`${expr.index}`, () =>
+          of(present(this.model.constants[expr.index]).value),
+        );
       }
       case "variable": {
         if (expr.slot === NOW_SLOT) return PRESENT;
@@ -400,7 +401,8 @@ export class Inference {
     if (result) this.#results.set(key, plainOf(result));
     const shape = this.#of(body);
     if (result) this.#withoutInstants(shape, "inRecursion", call);
-    return cached(this.#results, key, () => shape);
+    if (this.#results.get(key) === undefined) this.#results.set(key, shape);
+    return this.#results.get(key);
   }
 
   #builtin(expr: ExprNode<"builtin">): Shape {

@@ -1,5 +1,4 @@
 import { List } from "immutable";
-import { cached } from "../../base/cached.js";
 import { ORDERS } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import { type Datum, partsOf } from "../../engine/datum.js";
@@ -80,7 +79,7 @@ function shownEngine(real: InterpretedEngine, stored: InterpretedEngine): Interp
     return [...real.values(state), ...(delayed.length > 0 ? [{ seq }] : [])];
   };
   const images = new WeakMap<State, State>();
-  const imageOf = (state: State): State => cached(images, state, () => stored.stateOf(values(state)));
+  const imageOf = (state: State): State => images.getOrInsertComputed(state, () => stored.stateOf(values(state)));
   system.hash = (state) => imageOf(state).hash;
   system.equals = (left, right) => imageOf(left).equals(imageOf(right));
   const variables = real.variables.map((variable, slot): TraceVariable => {

@@ -36,7 +36,7 @@ export function inferUse(
   symbol: DefinitionSymbol | MacroSymbol | ProcedureSymbol,
   given: readonly ast.Expr[],
 ): Type {
-  if (!t.firstUse.has(symbol)) t.firstUse.set(symbol, use);
+  t.firstUse.getOrInsert(symbol, use);
   recordArguments(t, symbol, given);
   const signature = inferSignature(t, symbol);
   if (signature === undefined) {

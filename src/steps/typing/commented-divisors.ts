@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { Source } from "../../base/source.js";
 import { commentedDivisor } from "../errors/warnings.js";
@@ -28,7 +27,10 @@ export function findCommentedDivisors(
     const division = parts.findLast((e) => e.kind === "binary" && e.span.start === HEAD.length);
     if (division?.kind !== "binary" || !isPlausible(dividend, division.right, parts, typed)) return [];
     const { source } = table.fileAt(start);
-    const words = cached(wordsByFile, source, () => new Set(scan(source.text).tokens.map(({ text }) => text)));
+    const words = wordsByFile.getOrInsertComputed(
+      source,
+      () => new Set(scan(source.text).tokens.map(({ text }) => text)),
+    );
     const isKnown = (name: string) => words.has(name) || typed.resolved.globals.has(name);
     if (parts.some((e) => e.kind === "name" && !isKnown(e.text))) return [];
     // `N // 3` is a division even if N is 3.

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Span } from "../../base/source.js";
 import { armNeverTaken, notHandled } from "../errors/types.js";
 import type * as ast from "../syntax/ast.js";
@@ -85,7 +84,7 @@ function findUncovered(t: Inference, rows: readonly Row[], types: readonly Type[
 /** Returns the rows that begin with a pattern of the same constructor. */
 function groupOf(pattern: ast.Pattern, groups: Map<string, Row[]>): Row[] {
   const name = constructorName(pattern);
-  return cached(groups, name, () => []);
+  return groups.getOrInsert(name, []);
 }
 
 /** True if some value matches `row` and none of `rows`. */

@@ -60,7 +60,7 @@ export function orderFields(t: Inference): void {
       .map((names) => [keyOf(names), names]),
   );
   for (const [key, names] of firstOrders) {
-    if (!t.fieldOrder.has(key)) t.fieldOrder.set(key, names);
+    t.fieldOrder.getOrInsert(key, names);
     t.hasOtherOrderInDisplay ||= t.fieldOrder.get(key)?.join() !== names.join();
   }
 }

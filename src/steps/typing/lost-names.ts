@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { type Diagnostic, withAdvice } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
 import { withFix } from "../errors/fixes.js";
@@ -11,7 +10,7 @@ import type { Inference } from "./context.js";
 const writers = new WeakMap<Inference, RepairWriter>();
 
 function repairWriterOf(t: Inference): RepairWriter {
-  return cached(writers, t, () => new RepairWriter(t, t.describe));
+  return writers.getOrInsertComputed(t, () => new RepairWriter(t, t.describe));
 }
 
 /** Returns the errors of names whose hints declare locals, and so need types. */

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { onlyAfterType, twiceOptional } from "../errors/types.js";
 import { TIME } from "../names/builtin-names.js";
 import type * as ast from "../syntax/ast.js";
@@ -10,7 +9,7 @@ import type { Type } from "./typed-spec.js";
 import { BOOL, ERROR_TYPE, INT, mapParts, setOf } from "./unify.js";
 
 export function inferAnnotation(t: Inference, type: ast.TypeExpr): Type {
-  return cached(t.writtenType, type, () => typeOfAnnotation(t, type));
+  return t.writtenType.getOrInsertComputed(type, () => typeOfAnnotation(t, type));
 }
 
 function typeOfAnnotation(t: Inference, type: ast.TypeExpr): Type {

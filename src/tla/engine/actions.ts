@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import { cover, type Span } from "../../base/source.js";
@@ -117,16 +116,16 @@ export function splitNext(
     const owner = action.path.length > 1 ? action : named({ ...action, term: withoutExists(action.term) });
     const [{ name }, span] = [owner, wholeSpan(owner, evaluator)];
     const key = `${name} ${span.start} ${isLikeTlc ? action.span.start : ""}`;
-    return cached(numbers, key, () => transitions.push({ kind: "action", name, span }) - 1);
+    return numbers.getOrInsertComputed(key, () => transitions.push({ kind: "action", name, span }) - 1);
   };
   const ofTemplates = new Map<object, { readonly transition: number; readonly isShared: boolean }>();
   const instances = found.map((action, at) => {
     const use = uses[at];
-    const { transition, isShared } = cached(ofTemplates, use?.template ?? action, () => ({
+    const { transition, isShared } = ofTemplates.getOrInsertComputed(use?.template ?? action, () => ({
       transition: transitionOf(action),
       isShared: mayShare && use !== undefined && use.values.length > 0 && !evaluator.hasEffect(use.template.term),
     }));
-    const actor = cached(actors, action.member, () => actors.size);
+    const actor = actors.getOrInsert(action.member, actors.size);
     const alternative = (action.choices ?? []).reduce((sum, index) => sum + index, 0);
     return changed(action, {
       transition,
@@ -166,7 +165,7 @@ function changed<T extends Partial<ActionInstance>>(action: NamedAction, changes
 /** See `DrawnActions`. */
 export function wideGroupsOf(instances: readonly ActionInstance[]): readonly number[] {
   const numbers = new Map<Expr, number>();
-  return instances.map(({ isOfWideSet, term }) => (isOfWideSet ? cached(numbers, term.expr, () => numbers.size) : -1));
+  return instances.map(({ isOfWideSet, term }) => (isOfWideSet ? numbers.getOrInsert(term.expr, numbers.size) : -1));
 }
 
 /** Returns the numbers of the arms that contain an action. */
@@ -191,7 +190,7 @@ export function wholeSpan(
 /** Goes the way that `disjunctsOf` goes to its part at an index. */
 function partOfFork(evaluator: Evaluator, { term, cells, parts }: Fork, at: number): Fork | undefined {
   const { expr, scope } = term;
-  return cached(parts, expr.kind === "or" ? at : 0, () => {
+  return parts.getOrInsertComputed(expr.kind === "or" ? at : 0, () => {
     if (expr.kind !== "exists") {
       const inner = expr.kind === "or" ? part(term, present(expr.items[at])) : evaluator.unfold(term);
       return inner && { term: inner, cells, parts: new Map() };

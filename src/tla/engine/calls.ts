@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import {
   type Call,
@@ -38,11 +37,11 @@ export function callsOf(
   const byName = new Map<string, readonly Instance[]>();
   const byCall = new Map<string, readonly Instance[]>();
   const instancesOf = (wanted: WantedCall): readonly Instance[] => {
-    const named = cached(byName, wanted.name, (name) => instances.filter((each) => each.mayBeNamed(name)));
+    const named = byName.getOrInsertComputed(wanted.name, (name) => instances.filter((each) => each.mayBeNamed(name)));
     if (named.length === 1) return named;
     if (byCall.size > MAX_KEPT_CALLS) byCall.clear();
     const key = JSON.stringify([wanted.name, ...wanted.scalars]);
-    return cached(byCall, key, () => named.filter((each) => each.mayHave(wanted)));
+    return byCall.getOrInsertComputed(key, () => named.filter((each) => each.mayHave(wanted)));
   };
   const convert = keepingLast((value: Value) => toDatum(heap, value));
   let renewAt: number | undefined;

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Warning } from "../../base/warning.js";
 import type { Datum } from "../../engine/datum.js";
 import { type Draws, finishHash, mix } from "../../engine/draws.js";
@@ -343,7 +342,7 @@ export class Effects {
       case "revision":
         return fromDatum(heap, REVISION);
       case "spec":
-        return cached(this.#descriptions, name, () => fromDatum(heap, describeSpec(this.#machine)));
+        return this.#descriptions.getOrInsertComputed(name, () => fromDatum(heap, describeSpec(this.#machine)));
       case "action":
         return this.#action(this.state?.instance);
       case "action'":
@@ -367,7 +366,9 @@ export class Effects {
   #action(instance: number | undefined): Value {
     const { heap, options } = this.#machine;
     if (this.#isInAlias || options.mode === "simulate")
-      return cached(this.#descriptions, instance, () => fromDatum(heap, describeAction(this.#machine, instance)));
+      return this.#descriptions.getOrInsertComputed(instance, () =>
+        fromDatum(heap, describeAction(this.#machine, instance)),
+      );
     if (options.staysInConstraints || this.#salt !== undefined) return fromDatum(heap, UNKNOWN_ACTION);
     throw new ValueError("key", '`TLCGet("action")` is known only in `ALIAS` and in a simulation');
   }

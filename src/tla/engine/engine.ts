@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Counters, EndedSearch, Engine, EngineEffects, IsPassed } from "../../engine/engine.js";
@@ -71,7 +70,7 @@ export function engineOf(
     },
     listingAt: (label) => listingAt(label, model),
     calls: () => callsOf(machine, steps, (other) => engineOf({ ...model, machine: other }, claims, temporal)),
-    query: (text, kind) => cached(queries, `${kind} ${text}`, () => compileQuery(machine, text, kind)),
+    query: (text, kind) => queries.getOrInsertComputed(`${kind} ${text}`, () => compileQuery(machine, text, kind)),
     explain: (claim, state, isPassed) => explainClaim(machine, claim, state, undefined, isPassed),
     blocked: (state) => steps.blocked(state),
     whyNoInitialState: () => steps.blockedAtStart(),

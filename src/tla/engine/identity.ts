@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { catchFault, resultOrFault, type Truth } from "../../engine/transition-system.js";
 import type { Spec } from "../core.js";
 import { fromInteger, UNSET, type Value } from "../values/index.js";
@@ -48,7 +47,7 @@ const identifiers = new WeakMap<Machine, Identifier>();
 
 /** Adds its identity to the initial state in `now`, or to the successor in `next`, if values do not suffice. */
 export function identified(machine: Machine, state: State, isInitial: boolean): State {
-  const identifier = cached(identifiers, machine, () => new Identifier(machine));
+  const identifier = identifiers.getOrInsertComputed(machine, () => new Identifier(machine));
   if (!identifier.isNeeded || (identifier.isDeferred && !isInitial)) return state;
   return { ...state, identity: { ...identifier.identify(isInitial, state) } };
 }

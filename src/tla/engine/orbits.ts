@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
 import type { Spec } from "../core.js";
@@ -70,7 +69,7 @@ export class Orbits {
     if (spec.symmetry === undefined) return undefined;
     const { expr } = spec.symmetry;
     try {
-      return cached(known, heap, () => {
+      return known.getOrInsertComputed(heap, () => {
         const evaluator = new Evaluator(spec, heap, { hooks: constantHooks });
         return new Orbits(heap, symmetryGroup(heap, evaluator.value(evaluator.term(expr))()));
       });
@@ -101,7 +100,7 @@ export class Orbits {
   /** Returns the elements of a storable set in each other order in which their images are sorted. */
   otherOrders(set: Value): readonly (readonly Value[])[] {
     if (!this.#keepsOrders) this.#orders.clear();
-    return cached(this.#orders, set, () => {
+    return this.#orders.getOrInsertComputed(set, () => {
       const elements = elementsOf(this.#heap, set);
       const orders = new Map<string, Value[]>();
       for (let permutation = 0; permutation < this.group.length; permutation++) {

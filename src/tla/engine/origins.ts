@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { resultOrFault } from "../../engine/transition-system.js";
 import type { Expr } from "../core.js";
 import { type Evaluator, part, type Term } from "../evaluate/index.js";
@@ -25,7 +24,7 @@ export function mayDisagreeWithNext({ effects, evaluator, behaviour }: Machine, 
 const ofMachines = new WeakMap<Machine, Origins>();
 
 export function originsOf(machine: Machine): Origins {
-  return cached(ofMachines, machine, () => new Origins(machine));
+  return ofMachines.getOrInsertComputed(machine, () => new Origins(machine));
 }
 
 function joined(kind: "every" | "some", tests: readonly (OriginTest | undefined)[]): OriginTest | undefined {
@@ -51,12 +50,12 @@ class Origins {
     this.#machine = machine;
     this.#evaluator = evaluator;
     for (const [index, { term }] of instances.entries())
-      cached(this.#instances, this.#meaningOf(term), () => []).push(index);
+      this.#instances.getOrInsert(this.#meaningOf(term), []).push(index);
   }
 
   /** Compiles a predicate of steps. Undefined unless all its effects are in disjuncts of `Next`. */
   truthOf(term: Term): OriginTest | undefined {
-    return cached(this.#truths, term, () => this.#truthOf(term, 0) ?? null) ?? undefined;
+    return this.#truths.getOrInsertComputed(term, () => this.#truthOf(term, 0) ?? null) ?? undefined;
   }
 
   /** Like `truthOf`, for an action that implies `Next`. It is enabled exactly if one of the steps found passes. */
@@ -168,6 +167,6 @@ class Origins {
       if (value !== undefined || meaning === undefined) return value;
       return open.includes(meaning) ? "itself" : this.#meaningOf(meaning, [...open, meaning]);
     });
-    return `#${cached(this.#numbers, term.expr, () => this.#numbers.size)}(${names.join()})`;
+    return `#${this.#numbers.getOrInsert(term.expr, this.#numbers.size)}(${names.join()})`;
   }
 }

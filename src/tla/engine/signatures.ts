@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Signature } from "../../engine/calls.js";
 import {
   type Evaluator,
@@ -71,11 +70,11 @@ export function signaturesOf(evaluator: Evaluator, instance: NamedAction): reado
     for (const part of parts) visit(part, inner, chosen, inside);
     if (parts.length > 0) return;
     // A part of a step has no name, so one visit of each call finds all that it binds.
-    const entered = nesting.isWhole ? open : cached(done, inner, () => new Set<object>());
+    const entered = nesting.isWhole ? open : done.getOrInsertComputed(inner, () => new Set<object>());
     const key = nesting.isWhole ? (calledDefinition(term) ?? expr) : expr;
     const body = entered.has(key) ? undefined : evaluator.unfold(term);
     if (body === undefined || body.expr.kind === "native") {
-      const all = cached(leaves, inner, () => new Set<string>());
+      const all = leaves.getOrInsertComputed(inner, () => new Set<string>());
       for (const name of bound) all.add(name);
       return;
     }

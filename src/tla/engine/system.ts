@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { type Draws, keyAt, mix } from "../../engine/draws.js";
 import {
@@ -232,7 +231,9 @@ export class TlaSystem implements TransitionSystem<State> {
     if (known !== undefined) return known.truth;
     const truth = this.#truthOfStep(index, before, after);
     if (truth !== true && this.#hasEffects && this.#machine.effects.isSearching)
-      cached(violating, before, () => ({ endings: this.#endings, steps: [] })).steps.push({ index, after, truth });
+      violating
+        .getOrInsertComputed(before, () => ({ endings: this.#endings, steps: [] }))
+        .steps.push({ index, after, truth });
     return truth;
   }
 

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { addArms, wordsFor } from "../../engine/arms.js";
 import type { Expr, Spec } from "../core.js";
 import { armsOf, reachedBy } from "../expressions.js";
@@ -55,7 +54,9 @@ export class Arms {
     if (expr.kind === "and") return expr.items.some((item) => this.hasIfStatement(item));
     if (expr.kind === "let") return this.hasIfStatement(expr.body);
     if (expr.kind !== "if") return false;
-    return cached(this.#isStatement, expr, () => /^(if|elsif)\b/.test(source.slice(source.origin(expr.span))));
+    return this.#isStatement.getOrInsertComputed(expr, () =>
+      /^(if|elsif)\b/.test(source.slice(source.origin(expr.span))),
+    );
   }
 
   /** Returns all arms in an action. If it is only tested, because all variables have values, they count together. */

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Definition, Expr } from "../core.js";
 import { childrenOf, namesBoundBy } from "../expressions.js";
 import { Cell, type Runtime } from "./context.js";
@@ -16,7 +15,7 @@ const MAX_ENTERED = 100_000;
 export function traverse(root: Term, run: Runtime, visit: (term: Term, mayEnter: boolean) => boolean): void {
   const seen = new Map<Scope, Set<Expr | Definition>>();
   const isNew = (scope: Scope, key: Expr | Definition): boolean => {
-    const keys = cached(seen, scope, () => new Set<Expr | Definition>());
+    const keys = seen.getOrInsertComputed(scope, () => new Set<Expr | Definition>());
     return keys.size < keys.add(key).size;
   };
   const pending = [root];

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { closureOf } from "../../base/closure.js";
 import type { Expr, ExprNode, Spec } from "../core.js";
 import { bodyOf, childrenOf, reachedFrom, subactionsOf } from "../expressions.js";
@@ -31,14 +30,14 @@ interface Asserting {
 export function withAllBranches(term: Term, { spec, countsWitnesses }: Runtime): Term | undefined {
   // If witnesses count, guards branch exactly where they do in TLC.
   if (countsWitnesses || (term.expr.kind !== "or" && term.expr.kind !== "exists")) return undefined;
-  const test = cached(testsBySpec, spec, testsOf).get(term.expr);
+  const test = testsBySpec.getOrInsertComputed(spec, testsOf).get(term.expr);
   return test && part(term, test);
 }
 
 /** True if a guard has a choice of TLA+ whose branches reach an `Assert`. */
 export function hasAssertingChoice(term: Term, run: Runtime): boolean {
   const { expr } = term;
-  const { choices, assertions } = cached(assertingBySpec, run.spec, assertingOf);
+  const { choices, assertions } = assertingBySpec.getOrInsertComputed(run.spec, assertingOf);
   return choices.has(expr) && !isTestBeforeAssertion(expr) && reachesAny(term, assertions, run);
 }
 
@@ -71,7 +70,7 @@ function assertingOf(spec: Spec): Asserting {
   if (natives.length === 0) return { assertions: new Set(), choices: new Set() };
   const users = new Map<Expr | undefined, Expr[]>();
   const addUses = (partsOf: (expr: Expr) => readonly (Expr | undefined)[]): void => {
-    for (const expr of reached) for (const inner of partsOf(expr)) cached(users, inner, (): Expr[] => []).push(expr);
+    for (const expr of reached) for (const inner of partsOf(expr)) users.getOrInsert(inner, []).push(expr);
   };
   const around = (exprs: readonly Expr[]): ReadonlySet<Expr> => closureOf(exprs, (expr) => users.get(expr));
   addUses((expr) => [...childrenOf(expr), bodyOf(expr)]);
@@ -79,13 +78,16 @@ function assertingOf(spec: Spec): Asserting {
   const meanings = meaningsIn(reached);
   addUses((expr) => (expr.kind === "call" && meanings.get(expr.target)) || []);
   const choices = [...around(natives)].filter(({ kind }) => kind === "or" || kind === "exists");
-  return { assertions, choices: around(choices.filter((expr) => !cached(testsBySpec, spec, testsOf).has(expr))) };
+  return {
+    assertions,
+    choices: around(choices.filter((expr) => !testsBySpec.getOrInsertComputed(spec, testsOf).has(expr))),
+  };
 }
 
 /** Returns all that each parameter, and each name that an instance replaces, can stand for. */
 export function meaningsIn(exprs: readonly Expr[]): ReadonlyMap<unknown, readonly Expr[]> {
   const meanings = new Map<unknown, Expr[]>();
-  const add = (name: unknown, meaning: Expr) => cached(meanings, name, (): Expr[] => []).push(meaning);
+  const add = (name: unknown, meaning: Expr) => meanings.getOrInsert(name, []).push(meaning);
   // Any `LAMBDA` may be the operator that these are passed to.
   const passed: Expr[] = [];
   for (const expr of exprs) {

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { meter, OutOfWork } from "../../base/meter.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import { unlessThrown } from "../../base/unless-thrown.js";
@@ -65,7 +64,7 @@ export function compiledIfCostly(term: Term, context: Context, evaluate: () => V
   const compiled = (): Value | undefined => {
     const value = isSwitchedOff("constant-code") ? undefined : compile(term, context);
     if (value !== undefined && heap.isLasting && isClosed(meaning, context.run))
-      cached(results, heap, () => new Map()).set(meaning.expr, value);
+      results.getOrInsertComputed(heap, () => new Map()).set(meaning.expr, value);
     return value;
   };
   const { spent } = meter;

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { DataHost, Expr, ExprNode, Named, Spec } from "../core.js";
 import { bodyOf, reachedBy } from "../expressions.js";
 import { DataStore, type Native, nativeOf } from "../library/index.js";
@@ -27,7 +26,9 @@ const reached = new WeakMap<Spec, readonly Expr[]>();
 
 /** Returns all expressions that a check can evaluate. */
 export function expressionsOf(spec: Spec): readonly Expr[] {
-  return cached(reached, spec, () => reachedBy([...aroundSearch(spec), ...searchedIn(spec), spec.symmetry]));
+  return reached.getOrInsertComputed(spec, () =>
+    reachedBy([...aroundSearch(spec), ...searchedIn(spec), spec.symmetry]),
+  );
 }
 
 export function isWriting(spec: Spec): boolean {
@@ -80,7 +81,7 @@ const stores = new WeakMap<Spec["names"], DataStore>();
 
 /** Returns the store that all evaluators of a spec share. The first call gives it its host. */
 export function storeOf(spec: Spec, host?: DataHost): DataStore {
-  return cached(stores, spec.names, () => {
+  return stores.getOrInsertComputed(spec.names, () => {
     const { data } = spec.input;
     if (data !== undefined) return new DataStore(data, "recorded");
     const record = { files: [], strings: [], ...(host?.isLenient && { isLenient: true }) };

@@ -39,8 +39,7 @@ function withOwnRandomness(salt: () => number, code: Code, { natives, seed }: Ru
 export function cachedByKey(term: TermOf<"call">, context: Context): Code {
   const { run } = context;
   const [expression, keyExpr] = term.expr.args as [Expr, Expr];
-  const values = run.cachedByKey.get(expression) ?? new Map<Value, Value>();
-  run.cachedByKey.set(expression, values);
+  const values = run.cachedByKey.getOrInsertComputed(expression, () => new Map<Value, Value>());
   const keyCode = value(part(term, keyExpr), context);
   let key = UNSET;
   const salt = (): number =>

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import type { Expr } from "../core.js";
 import { sortedSetOf, type Value } from "../values/index.js";
@@ -67,6 +66,8 @@ export function sharedFilter(term: TermOf<"exists">, context: Context, goal: Goa
       return sortedSetOf(own.run.heap, passed);
     };
   };
-  const known = cached(filters, scope.module, () => new Map<Expr, Code>());
-  return cached(known, expr, () => site(filter, { ...context, frame: new Frame() }, (_, own) => compile(own)));
+  const known = filters.getOrInsertComputed(scope.module, () => new Map<Expr, Code>());
+  return known.getOrInsertComputed(expr, () =>
+    site(filter, { ...context, frame: new Frame() }, (_, own) => compile(own)),
+  );
 }

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Expr } from "../core.js";
 import { equal, isStorable, UNSET, type Value } from "../values/index.js";
@@ -356,7 +355,7 @@ export class StepTests {
   #shared(key: number, code: Code, isPrimed: boolean): Code {
     const { heap } = this.#context.run;
     const kept = { value: UNSET, time: -1 };
-    return cached(this.#values, key, () => () => {
+    return this.#values.getOrInsertComputed(key, () => () => {
       const time = isPrimed ? this.#steps : this.#states;
       if (kept.time === time) return kept.value;
       kept.value = code();
@@ -373,8 +372,8 @@ export class StepTests {
     if (place !== undefined) return place.index;
     const { level, hasCells } = context.run.analysis.facts(term);
     if (hasCells || level > Level.state) return undefined;
-    const byExpr = cached(this.#numbers, resolved.scope, () => new Map<Expr, number>());
-    return cached(byExpr, resolved.expr, () => this.#numbered++);
+    const byExpr = this.#numbers.getOrInsertComputed(resolved.scope, () => new Map<Expr, number>());
+    return byExpr.getOrInsertComputed(resolved.expr, () => this.#numbered++);
   }
 }
 

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { CompiledModel, EmitTarget, EmittedFunctions, EmittedInitial } from "../../engine/abi/abi.js";
 import { allocateEvaluation } from "../../typed/compiler/compile.js";
@@ -73,7 +72,7 @@ function writeSearch(lowered: LoweredCode, target: EmitTarget, options: CompileL
   const endings = new Map<number, Callee>();
   const beforeEmit = (transition: number): Callee | undefined =>
     representative
-      ? cached(endings, transition, () => writeReduction(context, transition, checkStep, representative))
+      ? endings.getOrInsertComputed(transition, () => writeReduction(context, transition, checkStep, representative))
       : checkStep;
   const ofStates = [...model.claims.filter(({ kind }) => kind === "invariant"), ...model.constraints];
   const predicates = ofStates.map(({ predicate }) => present(predicate));

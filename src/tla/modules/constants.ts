@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { asMisreading, didYouMean, type Hint, joinList, suggestionHint, warning } from "../../base/diagnostic.js";
 import type { Span } from "../../base/source.js";
 import { suggest } from "../../base/suggest.js";
@@ -53,7 +52,7 @@ export class Constants {
     for (const entry of entries) {
       if (entry.module === undefined && onCommandLine.has(entry.name.text)) continue;
       const key = `${entry.module?.text ?? ""} ${entry.name.text}`;
-      cached(groups, key, () => []).push(entry);
+      groups.getOrInsert(key, []).push(entry);
     }
     for (const group of groups.values()) this.#bindGroup(group, groups);
     for (const each of given) this.#bindGiven(each);

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Span } from "../../base/source.js";
 import type { Binder, Definition, Expr, ExprNode, Instance, Name } from "../core.js";
 import { bindersOf, childrenOf } from "../expressions.js";
@@ -327,7 +326,7 @@ export class Levels {
 
   /** True if a module has no variable and only constant definitions. Anything may then replace its constants. */
   #isConstant(module: Module): boolean {
-    return cached(this.#constantModules, module, () => {
+    return this.#constantModules.getOrInsertComputed(module, () => {
       if (module.declarations.some(({ kind }) => kind !== "constant")) return false;
       return this.#ownDefinitions(module).every((each) => this.#summaryOf(each).level === Level.constant);
     });

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type * as ast from "../syntax/ast.js";
 import type { Loader } from "./loader.js";
 import type { Module } from "./scope.js";
@@ -88,7 +87,7 @@ function unitsOf(loader: Loader): (module: Module) => Unit {
   const known = new Map<Module | string, Unit>();
   const standard = (name: string): Unit => {
     const [extended = "", instantiated = "", tokens = ""] = STANDARD.get(name) ?? [];
-    return cached(known, name, () => ({
+    return known.getOrInsertComputed(name, () => ({
       tokens: [name, ...words(extended), ...words(instantiated), ...words(tokens)],
       strings: [],
       extended: words(extended).map(standard),
@@ -100,7 +99,7 @@ function unitsOf(loader: Loader): (module: Module) => Unit {
     if (module.isBuiltIn && STANDARD.has(module.name)) return standard(module.name);
     const files = (modules: readonly Module[]) => modules.filter(({ outer }) => outer === undefined).map(unitOf);
     const interned = loader.internedOf(module);
-    return cached(known, module, () => ({
+    return known.getOrInsertComputed(module, () => ({
       // TLC does not see the names that only the text of a built-in module has.
       tokens: module.isBuiltIn ? module.exported.map(({ name }) => name) : (interned?.tokens ?? []),
       strings: interned?.strings ?? [],

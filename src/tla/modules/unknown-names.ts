@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { correcting, didYouMean, type Extra, type Hint, suggestionHint } from "../../base/diagnostic.js";
 import { libraryModule } from "../library/index.js";
 import type * as ast from "../syntax/ast.js";
@@ -105,7 +104,10 @@ const declared = new WeakMap<readonly ast.Unit[], ReadonlyMap<string, ast.Name>>
 
 function findDeclaration({ units }: Context, text: string): ast.Name | undefined {
   for (const list of units) {
-    const names = cached(declared, list, () => new Map(list.flatMap(namesOf).map((name) => [name.text, name])));
+    const names = declared.getOrInsertComputed(
+      list,
+      () => new Map(list.flatMap(namesOf).map((name) => [name.text, name])),
+    );
     if (names.has(text)) return names.get(text);
   }
   return undefined;
@@ -134,7 +136,7 @@ function hintFor({ module }: Context, text: string, isInstance: boolean): Hint |
 const exportsOf = new Map<string, ReadonlySet<string>>();
 
 function isDefinedIn(library: string, text: string): boolean {
-  const names = cached(exportsOf, library, () => {
+  const names = exportsOf.getOrInsertComputed(library, () => {
     const units = parseModules(libraryModule(library) ?? "", 0).modules[0]?.units ?? [];
     const exported = units.filter((unit) => !("isLocal" in unit && unit.isLocal));
     return new Set(exported.flatMap(namesOf).map((name) => name.text));

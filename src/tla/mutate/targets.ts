@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { closureOf } from "../../base/closure.js";
 import type { Definition, Expr, Spec } from "../core.js";
 import { bodyOf, childrenOf, reachedFrom } from "../evaluate/index.js";
@@ -30,8 +29,8 @@ export function targetsOf(spec: Spec, claims: readonly string[] | undefined): Ta
   for (const expr of system) {
     if (expr.kind !== "call" || expr.target.kind !== "definition" || !isAsWritten(expr.target, spec)) continue;
     const { module, span, body } = expr.target;
-    const ofModule = cached(targets, module, () => new Map<string, Target>());
-    cached(ofModule, spec.source.slice(span), () => {
+    const ofModule = targets.getOrInsertComputed(module, () => new Map<string, Target>());
+    ofModule.getOrInsertComputed(spec.source.slice(span), () => {
       const parts = [...writtenIn(body)];
       return {
         isOfStart: !steps.has(body),
@@ -127,7 +126,7 @@ function isActionCall(call: Expr): boolean {
 }
 
 function isAction(body: Expr): boolean {
-  return cached(actionBodies, body, () => [...outsideEnabled(body)].some(isAboutNextState));
+  return actionBodies.getOrInsertComputed(body, () => [...outsideEnabled(body)].some(isAboutNextState));
 }
 
 function outsideEnabled(root: Expr): ReadonlySet<Expr> {

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Datum } from "../../engine/datum.js";
 import type { Outline } from "../../engine/outline.js";
 import type { TlaModel } from "../engine/model.js";
@@ -20,9 +19,10 @@ export function transitionsOfTla(
   const { machine } = model as TlaModel;
   const system = new TlaSystem(machine, [], []);
   const constraints = Array.from({ length: system.constraints }, (_, index) => index);
-  const numberOf = (key: string): number => cached(numbers, key, () => numbers.size);
+  const numberOf = (key: string): number => numbers.getOrInsert(key, numbers.size);
   const values = new Map<number, number>();
-  const valueNumber = (value: number) => cached(values, value, () => numberOf(keyOf(toDatum(machine.heap, value))));
+  const valueNumber = (value: number) =>
+    values.getOrInsertComputed(value, () => numberOf(keyOf(toDatum(machine.heap, value))));
   const transitions = new Set<string>();
   const reached = new Map<number, State>();
   let branchesLeft = system.hasEffects ? -1 : maxBranches;

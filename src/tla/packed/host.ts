@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Span } from "../../base/source.js";
 import { FALSE, FAULT, TRUE } from "../../engine/abi/abi.js";
 import { heap as cells } from "../../engine/abi/heap-layout.js";
@@ -187,7 +186,7 @@ export function evaluatorOf<P>(
   instance: HostedInstance,
   resolve: () => Spec,
 ): HostEvaluator {
-  const spec = written.get(data)?.spec ?? cached(resolved, data.input, resolve);
+  const spec = written.get(data)?.spec ?? resolved.getOrInsertComputed(data.input, resolve);
   let host: Host | undefined;
   let operations: readonly Operation[] | undefined;
   const hostOf = (): Host => {

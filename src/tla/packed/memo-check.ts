@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { resultOrFault } from "../../engine/transition-system.js";
 import { asymmetryOf } from "../engine/checked-machine.js";
 import type { Machine, Predicate } from "../engine/machine.js";
@@ -32,8 +31,7 @@ export function isSampled(number: number): boolean {
 
 /** Returns a function that selects the items for the state with a number. Instances of one thing have one key. */
 function selector<T>(items: readonly T[], keyOf: (item: T) => unknown): (number: number) => readonly T[] {
-  const groups = new Map<unknown, T[]>();
-  for (const item of items) cached(groups, keyOf(item), () => []).push(item);
+  const groups = Map.groupBy(items, keyOf);
   return (number) => {
     const turns = 32 - Math.clz32(number / SPARSE + 1);
     return items.length <= FEW ? items : [...groups.values()].map((all) => all[(number % turns) % all.length] as T);

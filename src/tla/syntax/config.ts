@@ -88,8 +88,7 @@ class ConfigParser {
     const { token } = cursor;
     if (!CONFIG_KEYWORDS.includes(token.text)) throw this.#unknownKeyword();
     const keyword = SINGULAR.get(cursor.next().text) ?? token.text;
-    const names = this.#names.get(keyword) ?? [];
-    this.#names.set(keyword, names);
+    const names = this.#names.getOrInsert(keyword, []);
     if (keyword === "CONSTANT") {
       while (this.#isInSection()) this.#constants.push(this.#constant());
     } else if (keyword === "CHECK_DEADLOCK") {

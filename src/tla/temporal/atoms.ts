@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Expr } from "../core.js";
 import type { Machine, Predicate } from "../engine/machine.js";
@@ -33,8 +32,8 @@ export class Atoms {
   }
 
   add(term: Term, isStep: boolean): number {
-    const byExpr = cached(this.#byScope, term.scope, () => new Map<Expr, number>());
-    return cached(byExpr, term.expr, () => this.all.push({ index: this.all.length, term, isStep }) - 1);
+    const byExpr = this.#byScope.getOrInsertComputed(term.scope, () => new Map<Expr, number>());
+    return byExpr.getOrInsertComputed(term.expr, () => this.all.push({ index: this.all.length, term, isStep }) - 1);
   }
 
   /** Evaluates all atoms of steps, if the machine keeps results. No atom may be added afterwards. */

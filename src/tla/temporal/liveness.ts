@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Formulas } from "../../engine/ltl.js";
 import type { Antecedent, Assumption, Conjunct } from "../../engine/temporal.js";
 import { namedValues, parametersOf } from "../engine/explain/parts.js";
@@ -70,5 +69,5 @@ const ofMachines = new WeakMap<Machine, Liveness>();
 
 /** Translates the temporal formulas of a machine, once. Throws `Refusal` if one cannot be checked. */
 export function livenessOf(machine: Machine): Liveness {
-  return cached(ofMachines, machine, () => new Liveness(machine));
+  return ofMachines.getOrInsertComputed(machine, () => new Liveness(machine));
 }

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import {
   EvaluationFault,
@@ -103,7 +102,7 @@ export class RecordedSystem extends TlaSystem {
     let branch = 0;
     super.successors(state, {
       step: (next, transition) => {
-        const instances = cached(byValues, next.values.join(), () => new Set()).add(present(next.instance));
+        const instances = byValues.getOrInsertComputed(next.values.join(), () => new Set()).add(present(next.instance));
         made.push({ next, branch: branch++, instances });
         return visitor.step(next, transition);
       },
@@ -117,7 +116,7 @@ export class RecordedSystem extends TlaSystem {
 
   #keyOf(state: State): State {
     if (!this.isNewestFirst) return state;
-    const keys = cached(this.#keys, this.hash(state), (): State[] => []);
+    const keys = this.#keys.getOrInsert(this.hash(state), []);
     const known = keys.find((key) => this.equals(key, state));
     if (known === undefined) keys.push(state);
     return known ?? state;
@@ -153,7 +152,8 @@ export class RecordedSystem extends TlaSystem {
       effects.beginState();
       const truth = resultOrFault(code);
       const mayDisagree = mayDisagreeWithNext(this.#machine, reads);
-      const test = mayDisagree && byOrigin ? cached(this.#tests, atom, () => this.#testOf(atom)) : undefined;
+      const test =
+        mayDisagree && byOrigin ? this.#tests.getOrInsertComputed(atom, () => this.#testOf(atom)) : undefined;
       if (test !== undefined) return present(byOrigin)(test);
       if (typeof truth !== "boolean") throw new EvaluationFault(truth);
       return truth;

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { isStackOverflow } from "../../base/limits.js";
 import { isSwitchedOff } from "../../base/shortcuts.js";
 import { EvaluationFault } from "../../engine/transition-system.js";
@@ -68,7 +67,7 @@ export class StepAtoms {
       const test = tests.addUnchanged(part(term, subscript));
       return {
         atom: index,
-        subscript: cached(subscripts, test, () => ({ test, isChanged: false })),
+        subscript: subscripts.getOrInsert(test, { test, isChanged: false }),
         action: tests.add(part(term, action)),
         byOrigin: groups[at] && this.#testByOrigin(groups[at]),
         firstGuard: keepsGuards && !groups[at] ? this.#firstGuardOf(part(term, action)) : undefined,

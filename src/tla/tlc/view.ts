@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { faultPlace } from "../../base/claims.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
@@ -248,7 +247,7 @@ export class TlcView {
   }
 
   #action(instance: number): TlcAction {
-    return cached(this.#actions, instance, () => actionOf(this.#machine, instance));
+    return this.#actions.getOrInsertComputed(instance, () => actionOf(this.#machine, instance));
   }
 
   /** An action that reads registers may have other successors now than during the search. Then its name decides. */
@@ -293,7 +292,7 @@ export class TlcView {
   #evaluate(named: Named | undefined, state: State, after?: State, problems?: string[]): Datum | undefined {
     if (named === undefined) return undefined;
     const machine = this.#machine;
-    const code = cached(this.#codes, named, () => datumCode(machine, machine.evaluator.term(named.expr)));
+    const code = this.#codes.getOrInsertComputed(named, () => datumCode(machine, machine.evaluator.term(named.expr)));
     load(machine, state, after);
     machine.effects.beginState();
     return catchFault(code, ({ message }) => void problems?.push(message));

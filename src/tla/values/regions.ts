@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { isForced } from "../../base/shortcuts.js";
 import type { NodeWriter } from "../../engine/abi/node-store.js";
 import { hasParts, internWords, isNode, wordsOf } from "./copy.js";
@@ -97,7 +96,7 @@ export class Regions {
   }
 
   whenFreed(node: Value, forget: () => void): void {
-    cached(this.#listeners, node >> 1, (): (() => void)[] => []).push(forget);
+    this.#listeners.getOrInsert(node >> 1, []).push(forget);
     this.#lastWatched = Math.max(this.#lastWatched, node >> 1);
   }
 

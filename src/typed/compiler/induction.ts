@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { FALSE, TRUE } from "../../engine/abi/abi.js";
 import {
@@ -156,7 +155,7 @@ function writeChoose(at: number, { context, choices, state, truths, tables }: Se
   const cell = present(choices.cells[at]);
   f.frame = state;
   const place = memberPlace(cell.slot, cell.key, f);
-  const table = cached(tables, cell.slot, () => context.storeWords(imagesOf(cell, place.type, context)));
+  const table = tables.getOrInsertComputed(cell.slot, () => context.storeWords(imagesOf(cell, place.type, context)));
   const [bytes, before] = [4 * wordsOf(place.type), truths + 4 * at];
   code.get(index).elementAddress(bytes, table).set(image);
   read(inMemory(place.type, image, 0), f);

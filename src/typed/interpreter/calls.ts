@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { ORDERS } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
@@ -199,8 +198,7 @@ function sourceOf(stepper: Stepper, model: Model, temporaries: ReadonlySet<Bindi
 function kindsOf(process: Process, parameters: readonly Binding[]): readonly StepKind[] {
   const { name, span } = process;
   const labels = process.labels.slice(0, -1);
-  const byName = new Map<string, Label[]>();
-  for (const label of labels) cached(byName, writtenName(label), () => []).push(label);
+  const byName = Map.groupBy(labels, (label) => writtenName(label));
   const allChoices: Parameter[] = [];
   const ofProcess = { name, parameters, choices: allChoices };
   const byLabel = new Map<Label, StepKind>();

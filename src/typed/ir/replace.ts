@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import type { Expr, ExprNode, Model } from "./ir.js";
 
 /** Members without parts of this model. */
@@ -26,7 +25,7 @@ export function replaceParts<M extends Model>(model: M, replace: (part: object, 
   };
   const copy = (part: unknown): unknown => {
     if (typeof part !== "object" || part === null) return part;
-    return cached(copies, part, () => replace(copyMembers(part), part));
+    return copies.getOrInsertComputed(part, () => replace(copyMembers(part), part));
   };
   return copy(model) as M;
 }

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { componentsOf, MAX_DENSE_KEYS, type Type } from "../../engine/types.js";
 import { hasSymbolicBound } from "./symbolic-bounds.js";
 
@@ -6,7 +5,7 @@ const sizes = new WeakMap<Type, number>();
 
 /** Infinite for `int`, for sequences without a bound, and beyond the range of a double. */
 export function sizeOf(type: Type): number {
-  return cached(sizes, type, computeSize);
+  return sizes.getOrInsertComputed(type, computeSize);
 }
 
 function computeSize(type: Type): number {

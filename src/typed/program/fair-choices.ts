@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { type ArmSet, hasArm, wordsFor } from "../../engine/arms.js";
 import { withoutCrash } from "../ir/crashes.js";
 import type { Block, Fairness, Model, Statement, StepReference } from "../ir/ir.js";
@@ -16,7 +15,7 @@ const known = new WeakMap<Model, ReadonlySet<Block>>();
 
 /** Returns the bodies of these actions and labels. A model has none if fairness matters to none of its claims. */
 export function fairChoicesOf(model: Model): ReadonlySet<Block> {
-  return cached(known, model, () => {
+  return known.getOrInsertComputed(model, () => {
     if (!model.claims.some(({ kind }) => kind === "property" || kind === "refines")) return new Set<Block>();
     const select = (kind: StepReference["kind"], index: number, fairness: Fairness, bodies: readonly Block[]) =>
       fairGroupsOf(kind, index, model).length > 0
@@ -54,7 +53,7 @@ const mailboxWords = new WeakMap<Model, number>();
 
 /** Returns where full mailboxes begin in `Counters.arms`. Before them, 0.7.0 stores a bit for fewer fair steps. */
 export function firstMailboxWordOf(model: Model): number {
-  return cached(mailboxWords, model, () => {
+  return mailboxWords.getOrInsertComputed(model, () => {
     const isFormerChoice = (each: Statement) => each.kind === "either" || (each.kind === "pick" && !each.isOfLoop);
     const hasUnusedWord = [...fairChoicesOf(model)].some((body) => hasStatement(withoutCrash(body), isFormerChoice));
     return wordsFor(model.arms?.length ?? 0) + (hasUnusedWord ? 1 : 0);

@@ -1,5 +1,4 @@
 import { Map as ImmutableMap } from "immutable";
-import { cached } from "../../base/cached.js";
 import { ORDERS } from "../../base/channel-order.js";
 import { present } from "../../base/present.js";
 import { LOW_LABELLING_LIMIT, USUAL_LABELLING_LIMIT } from "../../engine/permutations.js";
@@ -150,7 +149,7 @@ const mailboxes = new WeakMap<Type, Type>();
 export function sketchType({ type, role }: Variable): Type {
   if (role.kind !== "channel" || type.kind !== "function" || type.value.kind !== "seq") return type;
   const { key, value } = type;
-  return cached(mailboxes, type, () => ({ kind: "function", key, value: { ...value, max: undefined } }));
+  return mailboxes.getOrInsertComputed(type, () => ({ kind: "function", key, value: { ...value, max: undefined } }));
 }
 
 /** The result is finite, so that JSON can hold it. */
@@ -206,7 +205,7 @@ function marksAt(kind: Mark["kind"], index: Type, each: number, types: readonly 
     for (const { type, member, path } of members) {
       const name = `${shape} ${type} ${path}`;
       const fresh = { type, ranks: Array.from({ length: present(types[type]).size }, (): number[] => []) };
-      const mark = cached(found, name, () => fresh);
+      const mark = found.getOrInsert(name, fresh);
       if (mark.ranks[member]?.at(-1) !== at) mark.ranks[member]?.push(at);
     }
   });
@@ -301,5 +300,7 @@ export function sketchOf(value: Value, type: Type): number {
 const ranksByType = new WeakMap<Type, ImmutableMap<Value, number>>();
 
 function ranksOf(type: Type): ImmutableMap<Value, number> {
-  return cached(ranksByType, type, () => ImmutableMap(valuesOf(type).map((value, at): [Value, number] => [value, at])));
+  return ranksByType.getOrInsertComputed(type, () =>
+    ImmutableMap(valuesOf(type).map((value, at): [Value, number] => [value, at])),
+  );
 }

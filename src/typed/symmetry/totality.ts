@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { BUILTIN_TRAITS } from "../ir/builtin-traits.js";
 import { type Binder, componentsOf, type Expr, type Pattern, type Statement, type Type } from "../ir/ir.js";
@@ -16,7 +15,7 @@ const results = new WeakMap<Expr, boolean>();
 
 /** True if evaluating the expression never fails. It may be false for some expressions that never fail. */
 export function isTotal(expr: Expr, program: Program): boolean {
-  return cached(results, expr, () => new TotalityCheck(program).isTotal(expr, NO_POSITIONS));
+  return results.getOrInsertComputed(expr, () => new TotalityCheck(program).isTotal(expr, NO_POSITIONS));
 }
 
 /** The same for a statement, without its nested blocks. */

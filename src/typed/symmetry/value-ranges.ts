@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { bitBounds, isBitOperator } from "../ir/bits.js";
 import {
@@ -42,7 +41,7 @@ const sources = new WeakMap<Model, Sources>();
 /** True if every value of the expression is within its type. May be false for others that always are. */
 export function isWithinType(expr: Expr, program: Program): boolean {
   if (!hasBounds(expr.type)) return true;
-  const { bound } = cached(sources, program.model, sourcesIn);
+  const { bound } = sources.getOrInsertComputed(program.model, sourcesIn);
   const isWithin = (part: Expr, type = part.type): boolean => {
     if (!hasBounds(part.type) || !hasBoundsWithin(part.type, type)) return false;
     switch (part.kind) {
@@ -122,7 +121,7 @@ function sourcesIn(model: Model): Sources {
   const bound = new Map<number, Source[]>();
   const passed = new Map<number, Expr[]>();
   const bind = (pattern: Pattern, expr: Expr | undefined, type: Type): void => {
-    if (pattern.kind === "binding") cached(bound, pattern.binding.number, (): Source[] => []).push({ expr, type });
+    if (pattern.kind === "binding") bound.getOrInsert(pattern.binding.number, []).push({ expr, type });
     for (const [at, inner] of subpatternsOf(pattern)) {
       const items = itemTypes(type.kind === "option" ? type.of : type, "variant" in pattern ? pattern.variant : 0);
       const item = items[at];
@@ -142,7 +141,7 @@ function sourcesIn(model: Model): Sources {
     if (node.kind === "match") for (const { pattern } of node.arms) bind(pattern, node.subject, node.subject.type);
     if (node.kind !== "call" && node.kind !== "recursiveCall") return;
     for (const [at, { number }] of present(model.definitions[node.definition]).parameters.entries()) {
-      cached(passed, number, (): Expr[] => []).push(present(node.arguments[at]));
+      passed.getOrInsert(number, []).push(present(node.arguments[at]));
     }
   };
   for (const { parameters } of model.actions) bindAll(parameters);
@@ -241,7 +240,7 @@ function boundOfType(expr: Expr, program: Program): number | undefined {
 }
 
 function boundOfName(name: number, program: Program): number | undefined {
-  const bounds = cached(boundsOfNames, program, () => new Map<number, number | undefined>());
+  const bounds = boundsOfNames.getOrInsertComputed(program, () => new Map<number, number | undefined>());
   if (bounds.has(name)) return bounds.get(name);
   // A parameter that a recursive call computes from itself has no bound, and neither has a name that depends on it.
   bounds.set(name, undefined);
@@ -250,7 +249,7 @@ function boundOfName(name: number, program: Program): number | undefined {
 }
 
 function boundOfSources(name: number, program: Program): number | undefined {
-  const { bound, passed } = cached(sources, program.model, sourcesIn);
+  const { bound, passed } = sources.getOrInsertComputed(program.model, sourcesIn);
   const boundOf = (expr: Expr | undefined): number | undefined =>
     expr && (expr.type.kind === "set" ? boundOfElements(expr, program) : absoluteBoundOf(expr, program));
   return greatest((bound.get(name)?.map(({ expr }) => expr) ?? passed.get(name) ?? []).map(boundOf));

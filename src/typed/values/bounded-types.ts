@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { componentsOf } from "../../engine/types.js";
 import { ALL_INTS, mapComponents, type Type, unwrapped } from "../ir/ir.js";
@@ -32,7 +31,7 @@ const storedTypes = new WeakMap<Type, Type>();
 
 /** Returns a declared type with bounds for its ints. */
 export function withBounds(type: Type): Type {
-  return cached(storedTypes, type, (fresh) => {
+  return storedTypes.getOrInsertComputed(type, (fresh) => {
     if (fresh.kind === "int") return { kind: "range", low: MIN_STORED_INT, high: MAX_STORED_INT };
     if (fresh.kind === "range" && fresh.isOpen) return range(fresh.low, fresh.high);
     return mapComponents(fresh, withBounds);

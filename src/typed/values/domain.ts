@@ -1,5 +1,4 @@
 import { Map as ImmutableMap, List } from "immutable";
-import { cached } from "../../base/cached.js";
 import { limits } from "../../base/limits.js";
 import { present } from "../../base/present.js";
 import { isUnboundedInt, MAX_DENSE_KEYS } from "../../engine/types.js";
@@ -37,7 +36,7 @@ export const MAX_SET_SIZE = limits.setSize.value;
 const keySpaces = new WeakMap<Type, KeySpace>();
 
 function keySpaceOf(keys: Type): KeySpace {
-  return cached(keySpaces, keys, (type) => {
+  return keySpaces.getOrInsertComputed(keys, (type) => {
     const stored: Type = type.kind === "int" ? { kind: "range", low: MIN_STORED_INT, high: MAX_STORED_INT } : type;
     const bounds = stored.kind === "range" ? [stored.low, stored.high] : stored.kind === "seq" ? [stored.max] : [];
     const parts = componentsOf(type).map((part) => keySpaceOf(part).id);
@@ -152,13 +151,13 @@ const materialised = new WeakMap<Type, readonly Value[]>();
 
 /** Returns all values of a type in canonical order. The type has at most `MAX_SET_SIZE` values. */
 export function valuesOf(type: Type): readonly Value[] {
-  return cached(materialised, type, () => [...eachValue(type)]);
+  return materialised.getOrInsertComputed(type, () => [...eachValue(type)]);
 }
 
 const domains = new WeakMap<Type, SetValue>();
 
 export function domainOf(type: Type): SetValue {
-  return cached(domains, type, () => setOfSorted(valuesOf(type)));
+  return domains.getOrInsertComputed(type, () => setOfSorted(valuesOf(type)));
 }
 
 /** True if the keys of functions and the elements of sets are few enough to be held. */

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { type Component, callGraphOf } from "../ir/analysis/call-graph.js";
 import { ownLevelOf } from "../ir/analysis/levels.js";
@@ -77,7 +76,7 @@ export function sharedKey(expr: Expr, model: Model): Expr {
 }
 
 export function summaryOf(expr: Expr, model: Model): Summary {
-  return summaries.get(expr) ?? cached(summaries, expr, () => summarise(expr, model));
+  return summaries.get(expr) ?? summaries.getOrInsertComputed(expr, () => summarise(expr, model));
 }
 
 export function isLoop(expr: Expr): boolean {
@@ -112,7 +111,7 @@ const componentSummaries = new WeakMap<Component, Summary>();
 
 /** Summarises all that a recursive call may evaluate. It counts as a loop. */
 function summaryOfComponent(definition: number, model: Model): Summary {
-  return cached(componentSummaries, present(callGraphOf(model).componentOf.get(definition)), () => {
+  return componentSummaries.getOrInsertComputed(present(callGraphOf(model).componentOf.get(definition)), () => {
     const has = (isSought: (part: Expr) => boolean): boolean =>
       hasPart(present(model.definitions[definition]).body, model.definitions, isSought);
     const isFlexible = has((part) => ownLevelOf(part) !== "constant");

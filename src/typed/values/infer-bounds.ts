@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { type BitOperator, bitBounds, isBitOperator } from "../ir/bits.js";
 import {
@@ -207,7 +206,7 @@ export class Typing {
     const { parameters, body } = present(this.context.model.definitions[expr.definition]);
     const types = expr.arguments.map((argument) => this.of(argument));
     const key = `${expr.definition} ${JSON.stringify(types)}`;
-    return cached(this.context.callTypes, key, () => {
+    return this.context.callTypes.getOrInsertComputed(key, () => {
       for (const [at, { number }] of parameters.entries()) this.types.set(number, present(types[at]));
       return this.of(body);
     });

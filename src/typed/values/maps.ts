@@ -1,5 +1,4 @@
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { MAX_DENSE_KEYS } from "../../engine/types.js";
 import { componentsOf, type Type } from "../ir/ir.js";
@@ -78,5 +77,8 @@ function allInType(values: readonly Value[], typeAt: (at: number) => Type): read
 const withFunctions = new WeakMap<Type, boolean>();
 
 export function hasFunction(type: Type): boolean {
-  return cached(withFunctions, type, ({ kind }) => kind === "function" || componentsOf(type).some(hasFunction));
+  return withFunctions.getOrInsertComputed(
+    type,
+    ({ kind }) => kind === "function" || componentsOf(type).some(hasFunction),
+  );
 }

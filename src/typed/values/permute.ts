@@ -1,5 +1,4 @@
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Permutation } from "../../engine/permutations.js";
 import { componentsOf, type Type } from "../ir/ir.js";
@@ -9,7 +8,7 @@ const symmetric = new WeakMap<Type, ReadonlySet<string>>();
 
 /** Returns the names of the symmetric types whose values can occur in a value of the type. */
 export function symmetricIn(type: Type): ReadonlySet<string> {
-  return cached(symmetric, type, () => {
+  return symmetric.getOrInsertComputed(type, () => {
     if (type.kind === "symmetric") return new Set([type.name]);
     return new Set(componentsOf(type).flatMap((part) => [...symmetricIn(part)]));
   });

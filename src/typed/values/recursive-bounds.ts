@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { callGraphOf } from "../ir/analysis/call-graph.js";
 import { componentsOf, type Expr, type ExprNode, mapComponents, type Type } from "../ir/ir.js";
@@ -33,11 +32,11 @@ const cycles = new WeakMap<TypingContext, Map<string, Cycle>>();
 /** Returns the cycle whose signatures apply to the call. Cycles with equal signatures are the same object. */
 export function cycleOf(call: ExprNode<"recursiveCall">, typing: Typing): Cycle {
   if (typing.cycle?.members.has(call.definition)) return typing.cycle;
-  const known = cached(cycles, typing.context, () => new Map());
+  const known = cycles.getOrInsertComputed(typing.context, () => new Map());
   const types = call.arguments.map((argument) => typing.of(argument));
-  return cached(known, `${call.definition} ${JSON.stringify(types)}`, () => {
+  return known.getOrInsertComputed(`${call.definition} ${JSON.stringify(types)}`, () => {
     const cycle = new Inference(call.definition, typing.fork()).solve(types);
-    return cached(known, JSON.stringify([...cycle.signatures].sort(([a], [b]) => a - b)), () => cycle);
+    return known.getOrInsert(JSON.stringify([...cycle.signatures].sort(([a], [b]) => a - b)), cycle);
   });
 }
 
@@ -143,7 +142,10 @@ class Inference {
 const recursiveParts = new WeakMap<Expr, boolean>();
 
 function hasRecursiveCall(expr: Expr): boolean {
-  return cached(recursiveParts, expr, () => expr.kind === "recursiveCall" || childrenOf(expr).some(hasRecursiveCall));
+  return recursiveParts.getOrInsertComputed(
+    expr,
+    () => expr.kind === "recursiveCall" || childrenOf(expr).some(hasRecursiveCall),
+  );
 }
 
 /** Returns the type from which a result grows. It has no empty part, because names of such parts get wide bounds. */

@@ -1,5 +1,4 @@
 import { Map as ImmutableMap, Set as ImmutableSet, List, type ValueObject } from "immutable";
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import { finishHash } from "../../engine/draws.js";
 import { componentsOf } from "../../engine/types.js";
@@ -129,8 +128,10 @@ const emptyProducts = new WeakMap<Shape, Product>();
 
 /** Makes a product of the type; `variant` is 0 for records and tuples. */
 export function product(type: Type, variant: number, items: readonly Value[]): Product {
-  const shape = present(cached(shapes, type, recordedShapesOf)[variant]);
-  return items.length > 0 ? new Product(shape, items) : cached(emptyProducts, shape, (key) => new Product(key, items));
+  const shape = present(shapes.getOrInsertComputed(type, recordedShapesOf)[variant]);
+  return items.length > 0
+    ? new Product(shape, items)
+    : emptyProducts.getOrInsertComputed(shape, (key) => new Product(key, items));
 }
 
 /** Returns the type with which a product was made. Its items may since have left their bounds. */
@@ -342,7 +343,7 @@ const sortedElements = new WeakMap<SetValue, readonly Value[]>();
 export function elementsOf(set: SetValue): readonly Value[] {
   if (set.size < 2) return set.toArray();
   if (set.size < MIN_CACHED_SIZE) return set.toArray().sort(compare);
-  return cached(sortedElements, set, () => set.toArray().sort(compare));
+  return sortedElements.getOrInsertComputed(set, () => set.toArray().sort(compare));
 }
 
 /** Returns the keys of a function in canonical order. */

@@ -1,4 +1,3 @@
-import { cached } from "../../base/cached.js";
 import { present } from "../../base/present.js";
 import type { Datum } from "../../engine/datum.js";
 import { type WithWords, withBits } from "../../engine/language/bit-words.js";
@@ -26,7 +25,7 @@ const cache = new WeakMap<Model, Words>();
 export function wordsOf(model: Model): Words {
   // The parts of a split step pass their values through places that all types share.
   const written = model.memory?.original ?? model;
-  return cached(cache, written, () => new Words(written));
+  return cache.getOrInsertComputed(written, () => new Words(written));
 }
 
 export function namedValue(binding: Binding, value: Value, model: Model): NamedValue {

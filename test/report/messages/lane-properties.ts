@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { cached } from "../../../src/base/cached.js";
 import { present } from "../../../src/base/present.js";
 import { endNamedBy } from "../../../src/base/words.js";
 import type { Outline } from "../../../src/engine/outline.js";
@@ -61,7 +60,7 @@ function follow(traced: SpecTrace, other: Outline): Trace | undefined {
   const start = createStepper(other).initialStates(count)[count - 1];
   if (start === undefined) return undefined;
   const states: TraceState[] = [{ ...start, step: undefined }];
-  for (const { branch, total } of cached(branchLists, traced, listBranches)) {
+  for (const { branch, total } of branchLists.getOrInsertComputed(traced, listBranches)) {
     const state = twin.stateOf(present(states.at(-1)).values);
     const found = successorsOf(twin, state);
     const next = found[branch]?.state;
@@ -75,7 +74,7 @@ function follow(traced: SpecTrace, other: Outline): Trace | undefined {
 function shapeOf({ variables, states }: Trace) {
   const { steps } = drawSpaceTime({ variables, states });
   const seen = new Map<string | undefined, number>();
-  const numberOf = (name: string | undefined) => cached(seen, name, () => seen.size);
+  const numberOf = (name: string | undefined) => seen.getOrInsert(name, seen.size);
   const lanes = steps.map((step) => numberOf(step?.actor));
   const arrows = steps.map((step) =>
     step?.arrows.map(({ kind, from, to, sent }) => [kind, numberOf(from), numberOf(to), sent]),

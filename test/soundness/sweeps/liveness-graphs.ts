@@ -1,4 +1,3 @@
-import { cached } from "../../../src/base/cached.js";
 import { present } from "../../../src/base/present.js";
 import { type Formula, Formulas } from "../../../src/engine/ltl.js";
 import type { FairGroups } from "../../../src/liveness/fairness.js";
@@ -29,7 +28,7 @@ export class Translation {
   constructor(readonly language: "steps" | "tla" = "steps") {}
 
   formulaOf(claim: string): Formula {
-    return cached(this.#known, claim, () => this.#translate(parseClaim(claim)));
+    return this.#known.getOrInsertComputed(claim, () => this.#translate(parseClaim(claim)));
   }
 
   numberOf(atom: string): number {
@@ -41,7 +40,7 @@ export class Translation {
     const tables = new Map<number, Bytes>();
     const ofState = (atom: number, state: number): boolean => system.isTrue(present(this.atoms[atom]), state);
     const tableOf = (atom: number): Bytes =>
-      cached(tables, atom, () => {
+      tables.getOrInsertComputed(atom, () => {
         const table = new Bytes(arena);
         table.append(Uint8Array.from(range(system.states), (at) => (isListed?.(at) ? Number(ofState(atom, at)) : 2)));
         return table;

@@ -1,4 +1,3 @@
-import { cached } from "../../../src/base/cached.js";
 import { present } from "../../../src/base/present.js";
 import { heap, initializeHeap } from "../../../src/engine/abi/heap-layout.js";
 import type { Nodes } from "../../../src/engine/abi/stored-layout.js";
@@ -99,8 +98,8 @@ export class Machine implements Nodes {
       return {
         name,
         mask: ((1n << BigInt(form.width)) - 1n) << bit,
-        read: (state: bigint) => cached(values, BigInt.asUintN(form.width, state >> bit), read),
-        write: (value: Value) => cached(images, value, write) << bit,
+        read: (state: bigint) => values.getOrInsertComputed(BigInt.asUintN(form.width, state >> bit), read),
+        write: (value: Value) => images.getOrInsertComputed(value, write) << bit,
       };
     });
     this.#unusedBits = this.#variables.reduce((bits, { mask }) => bits & ~mask, -1n);
@@ -187,7 +186,7 @@ export class Machine implements Nodes {
     const { chunks } = this.#layout;
     let image = imageOfWords(packed.subarray(chunks.length));
     for (let at = chunks.length - 1; at >= 0; at--) {
-      const chunk = cached(this.#chunks, present(packed[at]), (node) => imageOfWords(this.words(node)));
+      const chunk = this.#chunks.getOrInsertComputed(present(packed[at]), (node) => imageOfWords(this.words(node)));
       image = (image << BigInt(32 * present(chunks[at]).words)) | chunk;
     }
     if ((image & this.#unusedBits) !== 0n) throw new Error("a bit outside all variables is set");

@@ -1,5 +1,4 @@
 import { expect, onTestFinished, vi } from "vitest";
-import { cached } from "../../../src/base/cached.js";
 import { present } from "../../../src/base/present.js";
 import { Source } from "../../../src/base/source.js";
 import { steps } from "../../../src/languages.js";
@@ -32,7 +31,7 @@ const trees = new Map<string, ReturnType<typeof parse>>();
 export function modelWith(declarations: string, imported: readonly string[]): Model {
   const text = `spec Sweep\nimport "types.steps"\n${declarations}`;
   const file = new Source("sweep.steps", text);
-  const { spec, diagnostics: syntax } = cached(trees, text, () => parse(file));
+  const { spec, diagnostics: syntax } = trees.getOrInsertComputed(text, () => parse(file));
   const read = () => ["spec Types", ...new Set(imported)].join("\n");
   const compiled = spec && compileTree(steps, spec, file, { read });
   if (compiled?.model !== undefined) return compiled.model;

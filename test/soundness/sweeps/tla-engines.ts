@@ -1,5 +1,4 @@
 import { expect, onTestFinished, vi } from "vitest";
-import { cached } from "../../../src/base/cached.js";
 import { present } from "../../../src/base/present.js";
 import type { Datum } from "../../../src/engine/datum.js";
 import { catchFault } from "../../../src/engine/transition-system.js";
@@ -128,7 +127,7 @@ export class Run {
 
   /** A search compares states by their ids, so a second id for one value gets another text. */
   textOf(id: number): string {
-    return cached(this.#texts, id, () => {
+    return this.#texts.getOrInsertComputed(id, () => {
       const datum = toDatum(this.machine.heap, id);
       return textOf(oracleValueOf(datum)) + (fromDatum(this.machine.heap, datum) === id ? "" : " with another id");
     });
@@ -206,7 +205,7 @@ function expectVariety(outcomes: readonly string[]): void {
 export function sweepActions(space: Space, actions: readonly string[], modes: readonly Mode[]): void {
   const tables = new Map<boolean, string[][]>();
   inModes(space, space.modelOf(actions).spec, modes, (run) => {
-    const expected = cached(tables, run.mode.countsWitnesses === true, (countsWitnesses) =>
+    const expected = tables.getOrInsertComputed(run.mode.countsWitnesses === true, (countsWitnesses) =>
       actions.map((action) => space.branchesOf(action, countsWitnesses).map((branches) => branches.join(" | "))),
     );
     run.forEachState((state) => {

@@ -1,5 +1,4 @@
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
-import { cached } from "../../../src/base/cached.js";
 import { present } from "../../../src/base/present.js";
 import type { CheckOptions } from "../../../src/check/options.js";
 import type { Outline } from "../../../src/engine/outline.js";
@@ -30,14 +29,16 @@ const stepsModels = new Map<string, Outline>();
 /** Parsing `.steps` is slow. A model of TLA+ cannot be reused, because its evaluator has read the switches. */
 function modelOf(checker: typeof usual, name: Name, options?: Parameters<typeof usual.modelOf>[1]): Outline {
   const compile = () => checker.modelOf(MODELS[name], options);
-  return "m.steps" in MODELS[name] ? cached(stepsModels, `${name} ${checker === usual}`, compile) : compile();
+  return "m.steps" in MODELS[name]
+    ? stepsModels.getOrInsertComputed(`${name} ${checker === usual}`, compile)
+    : compile();
 }
 
 const plainChecks = new Map<string, ReturnType<typeof usual.checkWithGraph>>();
 
 function checkPlainly(name: Name, { claims, continue: goesOn = true, maxStates }: CheckOptions = {}) {
   const options = { claims, continue: goesOn, maxStates };
-  return cached(plainChecks, JSON.stringify([name, options]), () => {
+  return plainChecks.getOrInsertComputed(JSON.stringify([name, options]), () => {
     // Without symmetry, the counts would differ.
     vi.stubEnv("EVERYSTEP_OFF", name === "orbits" || name === "view" ? ALL_BUT_SYMMETRY : "all");
     return usual.checkWithGraph(modelOf(usual, name), options).finally(() => vi.unstubAllEnvs());

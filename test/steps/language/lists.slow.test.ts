@@ -1,5 +1,4 @@
 import { afterAll, describe, expect, test } from "vitest";
-import { cached } from "../../../src/base/cached.js";
 import { limits } from "../../../src/base/limits.js";
 import { needs } from "../../support/command.js";
 
@@ -36,7 +35,7 @@ const compilations = new Map<string, ReturnType<typeof compile>>();
 afterAll(() => compilations.clear());
 
 /** Both engines check the same model. */
-const compileOnce = (text: string) => cached(compilations, text, () => compile(text));
+const compileOnce = (text: string) => compilations.getOrInsertComputed(text, () => compile(text));
 
 /* Without a choice, the interpreter takes what is too large for one function of WebAssembly. */
 describe.each(["reference", undefined] as const)("with the engine %s, a check takes thousands of", (engine) => {

@@ -1,4 +1,3 @@
-import { cached } from "../../../src/base/cached.js";
 import type { Model } from "../../../src/steps/model.js";
 import { seeded } from "../../support/mutations.js";
 import { byCompiled, byReference, difference, modelOf, type Outcome } from "./compare.js";
@@ -23,7 +22,7 @@ export async function hunt(seed: number, specs: number, earlier: Found): Promise
     const name = `${mutant.construct}: ${mutant.broken}`;
     found[name] = null;
     for (const at of new Set([earlier[name] ?? 0, ...Array(specs).keys()])) {
-      const prey = await cached(drawn, seed + at, preyOf);
+      const prey = await drawn.getOrInsertComputed(seed + at, preyOf);
       if (prey === undefined || !(await reveals(prey, mutant))) continue;
       found[name] = at;
       break;

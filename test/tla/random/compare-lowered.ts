@@ -1,4 +1,3 @@
-import { cached } from "../../../src/base/cached.js";
 import { isStackOverflow } from "../../../src/base/limits.js";
 import { present } from "../../../src/base/present.js";
 import { unlessThrown } from "../../../src/base/unless-thrown.js";
@@ -176,7 +175,7 @@ class Comparison {
     const { events } = this.#call("expand");
     for (const event of events) {
       pending.push(event);
-      if (event.includes(":")) cached(actual, Number.parseInt(event, 10), () => []).push(...pending.splice(0));
+      if (event.includes(":")) actual.getOrInsert(Number.parseInt(event, 10), []).push(...pending.splice(0));
     }
     const { all, byTransition } = this.#expand(state);
     for (const [at, { name }] of this.system.transitions.entries())
@@ -230,7 +229,7 @@ class Comparison {
     const known = this.#states.get(words);
     if (known !== undefined) return this.system.equals(known, expected);
     this.#states.set(words, expected);
-    const first = cached(this.#packed, `${values} ${expected.identity?.dropped}`, () => words);
+    const first = this.#packed.getOrInsert(`${values} ${expected.identity?.dropped}`, words);
     return first === words && this.#decode(words).join() === values;
   }
 

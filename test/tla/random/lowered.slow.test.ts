@@ -1,5 +1,4 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { cached } from "../../../src/base/cached.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
 import { costlyConstants } from "../../../src/tla/evaluate/costly-constants.js";
 import { CODES, type Code, checkForced, checkSwitched } from "../../check/lowered/both.js";
@@ -35,7 +34,7 @@ describe.each(CODES)("%s", (code) => {
   const isInterned = code === "interning";
   const results = new Map<number, Compared | Unsupported>();
   const resultOf = (seed: number) =>
-    cached(results, seed, () =>
+    results.getOrInsertComputed(seed, () =>
       compareLowered(modelOf(filesOf(seed, code), { countsWitnesses: seed % 3 === 0 }), isInterned),
     );
 

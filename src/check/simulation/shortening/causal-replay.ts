@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { Message, Move, Moves } from "./moves.js";
 
 /*
@@ -21,7 +20,7 @@ export class CausalReplay<S> {
     this.#moves = moves;
     this.#isStrict = isStrict;
     for (const [at, move] of run.entries())
-      for (const { text } of move.sent()) cached(this.#renamed, text, () => (at < kept ? [text] : []));
+      for (const { text } of move.sent()) this.#renamed.getOrInsertComputed(text, () => (at < kept ? [text] : []));
   }
 
   /** Returns the enabled move that is most like `wanted`, if there is any. */

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { meter } from "../../../base/meter.js";
 import { type Datum, partsOf } from "../../../engine/datum.js";
 import { type Draw, PLAIN_DRAW, withDraw } from "../../../engine/draws.js";
@@ -100,7 +99,7 @@ export class Moves<S> {
       engine.branches(state, true);
     const part = code ? `${actor} ${messages}` : `${draw.position} ${engine.actions && !step.process && step.name}`;
     const key = `${this.numberOf(state)} ${part}`;
-    const moves = cached(this.#enabled, key, () => {
+    const moves = this.#enabled.getOrInsertComputed(key, () => {
       const branches = withDraw(engine.system, draw, list);
       this.work += Math.max(1, branches.length);
       const counts = new Map<string, number>();
@@ -147,7 +146,7 @@ export class Moves<S> {
   }
 
   #elementsOf(state: S): readonly Message[] {
-    return cached(this.#elements, this.numberOf(state), () =>
+    return this.#elements.getOrInsertComputed(this.numberOf(state), () =>
       this.#engine
         .values(state)
         .flatMap((value, slot) => elementsIn(value).map((text) => ({ mailbox: `${slot}`, text }))),

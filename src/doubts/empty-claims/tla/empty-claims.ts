@@ -220,8 +220,7 @@ class JudgedClaim {
   }
 
   #unmetPremiseOf(requirement: Requirement): Premise | undefined {
-    if (!this.#unmet.has(requirement)) this.#unmet.set(requirement, this.#findUnmetPremise(requirement));
-    return this.#unmet.get(requirement);
+    return this.#unmet.getOrInsertComputed(requirement, () => this.#findUnmetPremise(requirement));
   }
 
   #findUnmetPremise(requirement: Requirement): Premise | undefined {

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { Datum } from "../../../engine/datum.js";
 import type { Expr } from "../../../tla/core.js";
 import { attempt, datumOf } from "../../../tla/engine/explain/parts.js";
@@ -106,7 +105,7 @@ export class Guards {
       const constant = childrenOf(expr).length === 0 ? this.constantOf(term) : undefined;
       if (constant !== undefined) for (const atom of atomsOf(constant)) atoms.push(atom);
       else if (expr.kind === "call" && ![variable, "@"].includes(expr.target.name)) atoms.push(COPIED);
-      else if (cached(this.#booleans, expr, () => isBoolean(expr, []))) atoms.push("true", "false");
+      else if (this.#booleans.getOrInsertComputed(expr, () => isBoolean(expr, []))) atoms.push("true", "false");
       return true;
     });
     return atoms;

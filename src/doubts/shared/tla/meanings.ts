@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { childrenOf, type Evaluator, namesBoundBy, part, type Term } from "../../../tla/evaluate/index.js";
 import type { Value } from "../../../tla/values/index.js";
 
@@ -30,7 +29,7 @@ export class Meanings {
       // The term itself binds the name.
       if (binding === undefined) return this.#number(`name ${operands} ${target.name}`);
       if (binding.kind === "term" && operands.length === 0)
-        return cached(this.#ofArguments, binding.term, () => this.ofText(binding.term));
+        return this.#ofArguments.getOrInsertComputed(binding.term, () => this.ofText(binding.term));
     }
     return this.#number(`call ${operands} ${this.#number(binding ?? target)} ${this.#number(scope.module)}`);
   }
@@ -48,6 +47,6 @@ export class Meanings {
   }
 
   #number(key: unknown): number {
-    return cached(this.#numbers, key, () => this.#numbers.size);
+    return this.#numbers.getOrInsert(key, this.#numbers.size);
   }
 }

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { suggest } from "../../../base/suggest.js";
 import type { Expr, ExprNode, Parameter, Spec } from "../../../tla/core.js";
 import { bodyOf, childrenOf, reachedBy, reachedFrom } from "../../../tla/evaluate/index.js";
@@ -102,7 +101,7 @@ function argumentsIn(root: Expr): ReadonlyMap<unknown, readonly Expr[]> {
   const passed = new Map<Parameter, Expr[]>();
   for (const expr of reachedFrom([root]))
     for (const [at, parameter] of parametersOf(expr).entries())
-      cached(passed, parameter, () => []).push(...childrenOf(expr).slice(at, at + 1));
+      passed.getOrInsert(parameter, []).push(...childrenOf(expr).slice(at, at + 1));
   return passed;
 }
 

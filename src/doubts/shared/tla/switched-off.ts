@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { Expr } from "../../../tla/core.js";
 import { attempt } from "../../../tla/engine/explain/parts.js";
 import type { Machine } from "../../../tla/engine/machine.js";
@@ -56,13 +55,14 @@ export class SwitchedOff {
     this.#kept = new KeptValues(evaluator);
     this.#addSettings();
     const conditions = new Map<Term, Condition>();
-    const of = (term: Term): Condition => cached(conditions, term, () => lazily(() => this.#guards.conditionOf(term)));
+    const of = (term: Term): Condition =>
+      conditions.getOrInsertComputed(term, () => lazily(() => this.#guards.conditionOf(term)));
     const roots = instances.map(({ term, use, transition, choices = [] }) => {
       const action = transitions[transition]?.name ?? "";
       const mayBeOff = idle.has(action) || choices.length > 0;
       // What disables a template disables all its instances.
       const condition = mayBeOff ? allOf([use ? of(use.template.term) : ALWAYS, of(term)]) : ALWAYS;
-      cached(this.#entries, action, () => []).push(condition);
+      this.#entries.getOrInsert(action, []).push(condition);
       return { term, action, condition };
     });
     const counts = new Map<Expr, number>();
@@ -133,7 +133,7 @@ export class SwitchedOff {
     const guards = this.#guards;
     if (this.machine.evaluator.level(written) < Level.action) return;
     const called = calledDefinition(written);
-    if (called !== undefined) cached(this.#calls, called.name, () => []).push(outer.condition);
+    if (called !== undefined) this.#calls.getOrInsert(called.name, []).push(outer.condition);
     const term = guards.evaluator.resolve(written);
     const { expr } = term;
     const path = { ...outer, depth: outer.depth + 1 };
@@ -147,7 +147,7 @@ export class SwitchedOff {
       for (const [index, arm] of (expr.kind === "or" ? expr.items : armsOf(expr)).entries()) {
         const own = lazily(() => allOf([guards.entryOf(term, index), guards.conditionOf(part(term, arm))]));
         const condition = allOf([path.condition, own]);
-        cached(this.#entries, arm, () => []).push(condition);
+        this.#entries.getOrInsert(arm, []).push(condition);
         this.#visit(part(term, arm), { ...path, condition });
       }
     } else if (is(term, "exists") || is(term, "forall")) {
@@ -178,7 +178,7 @@ export class SwitchedOff {
         this.#addAssignment(target, part(value, arm), { ...path, condition });
       }
     } else if (target === written || !this.#kept.isKept(target, value, { guards: path.equations })) {
-      cached(this.#changes, path.action, () => []).push(path.condition);
+      this.#changes.getOrInsert(path.action, []).push(path.condition);
       for (const { name } of this.machine.evaluator.uses(target))
         this.#switches.addAssignment(name, guards.atomsIn(value, name), path.condition);
     }
@@ -198,8 +198,8 @@ const ANALYSES = new WeakMap<Machine, Map<string, SwitchedOff>>();
 
 /** Returns the analysis that the notes and the findings of one result share. */
 export function analysisOf(machine: Machine, idle: ReadonlySet<string>): SwitchedOff {
-  const known = cached(ANALYSES, machine, () => new Map<string, SwitchedOff>());
-  return cached(known, JSON.stringify([...idle].sort()), () => new SwitchedOff(machine, idle));
+  const known = ANALYSES.getOrInsertComputed(machine, () => new Map<string, SwitchedOff>());
+  return known.getOrInsertComputed(JSON.stringify([...idle].sort()), () => new SwitchedOff(machine, idle));
 }
 
 /** An analysis has a budget and values of the heap, so the next search needs its own. */

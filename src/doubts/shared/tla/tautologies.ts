@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Expr } from "../../../tla/core.js";
 import { openBodyOf } from "../../../tla/engine/vacuity/constant-flow.js";
@@ -105,7 +104,7 @@ export class Tautologies {
   /** The bound names stand for an element that decides the quantifier, if there is one. */
   #quantifier(term: TermOf<"forall"> | TermOf<"exists">): Formula {
     const join = is(term, "forall") ? any : all;
-    return cached(this.#quantifiers, this.meanings.of(term), () =>
+    return this.#quantifiers.getOrInsertComputed(this.meanings.of(term), () =>
       join([this.#formula(openBodyOf(term)), this.#atom(term)]),
     );
   }
@@ -173,7 +172,7 @@ export class Tautologies {
 
   /** Tests the sign of the difference between a subject and a number. */
   #test(key: string, signs: readonly number[], number: number, isSize = false): Formula {
-    const subject = cached(this.#subjects, key, (): Subject => ({ values: new Set([0]) }));
+    const subject = this.#subjects.getOrInsertComputed(key, (): Subject => ({ values: new Set([0]) }));
     const near = number < FIRST_NON_INTEGER ? [number - 1, number, number + 1] : [number];
     for (const value of near) if (!isSize || value >= 0) subject.values.add(value);
     return () => (subject.value === undefined ? subject : signs.includes(Math.sign(subject.value - number)));

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { closureOf } from "../../../base/closure.js";
 import { namedModuleIn } from "../../../base/config-expectations.js";
 import type { Definition, Spec } from "../../../tla/core.js";
@@ -71,7 +70,7 @@ class Modules {
   }
 
   scan(module: string): ScannedModule {
-    return cached(this.#scanned, module, () => {
+    return this.#scanned.getOrInsertComputed(module, () => {
       const text = (this.#texts.get(module) ?? "").replace(COMMENT, " ");
       // The definitions of a named instance have other names.
       const imports = text.match(/\bEXTENDS\s+\w+(\s*,\s*\w+)*|\bINSTANCE(?<!==\s*INSTANCE)\s+\w+/g) ?? [];
@@ -85,7 +84,7 @@ class Modules {
   }
 
   #closureOf(root: string): readonly string[] {
-    return cached(this.#closures, root, () => [...closureOf([root], (name) => this.scan(name).imports)]);
+    return this.#closures.getOrInsertComputed(root, () => [...closureOf([root], (name) => this.scan(name).imports)]);
   }
 }
 

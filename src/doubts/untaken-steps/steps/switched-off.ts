@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { unlessThrown } from "../../../base/unless-thrown.js";
 import type { Datum } from "../../../engine/datum.js";
@@ -71,7 +70,7 @@ export class SwitchedOff {
     const { model } = program;
     this.#addStarts();
     for (const { stepper, label, transition } of transitionSources(model)) {
-      const entries = cached(this.#entries, transition.copyOf ?? transition.name, () => []);
+      const entries = this.#entries.getOrInsert(transition.copyOf ?? transition.name, []);
       if (stepper.kind === "lose") entries.push(changed(`${present(model.channels[stepper.channel]).slot}`));
       else if (stepper.kind === "action") {
         const { body, parameters } = present(model.actions[stepper.action]);
@@ -117,7 +116,7 @@ export class SwitchedOff {
       return outer;
     }
     const condition = allOf([outer, this.#passageOf(block, depth)]);
-    cached(this.#entries, block, () => []).push(condition);
+    this.#entries.getOrInsert(block, []).push(condition);
     const passed = [condition];
     let reached = condition;
     const assign = (slot: number, value: Expr): void =>
@@ -139,7 +138,7 @@ export class SwitchedOff {
   #continuationOf(statement: Statement, depth: number): Condition {
     if (statement.kind === "goto") return anyOf([]);
     if (statement.kind === "for" || depth > MAX_DEPTH) return ALWAYS;
-    return cached(this.#continuations, statement, () => {
+    return this.#continuations.getOrInsertComputed(statement, () => {
       const blocks = blocksOf(statement);
       const inside = (block: Block) => block.map((inner) => this.#continuationOf(inner, depth + 1));
       if (blocks.flatMap(inside).every((each) => each === ALWAYS)) return ALWAYS;
@@ -175,7 +174,7 @@ export class SwitchedOff {
       const ways = blocks.map((inner, at) => allOf([this.#entryOf(statement, at), this.#passageOf(inner, depth + 1)]));
       return ways.length === 0 ? ALWAYS : anyOf(ways);
     };
-    return cached(this.#passages, block, () => allOf(block.map(passageOf)));
+    return this.#passages.getOrInsertComputed(block, () => allOf(block.map(passageOf)));
   }
 
   #matches(channel: string, pattern: Pattern, type: Type): Condition {

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import { hasArm, quoteStart, type Taken, type UntakenArm } from "../../../engine/arms.js";
@@ -129,7 +128,7 @@ class ConstantFlow {
 
   /** True if no branch gets through the block, whatever the state is. */
   isBlocked(block: Block): boolean {
-    return block.some((statement) => cached(this.#blocked, statement, () => this.#blocks(statement)));
+    return block.some((statement) => this.#blocked.getOrInsertComputed(statement, () => this.#blocks(statement)));
   }
 
   #blocks(statement: Statement): boolean {

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { hasArm, type Taken, type UntakenArm } from "../../../engine/arms.js";
 import type { Expr } from "../../../tla/core.js";
@@ -157,7 +156,7 @@ class ArmWalk {
   }
 
   #placeOf(fork: Expr): string {
-    return cached(this.#places, fork, () => {
+    return this.#places.getOrInsertComputed(fork, () => {
       const { start, end } = this.machine.spec.source.origin(fork.span);
       return `${fork.kind} ${start} ${end}`;
     });

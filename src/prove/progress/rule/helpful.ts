@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { hasSameKind } from "../../../engine/types.js";
 import type { Model } from "../../../steps/model.js";
@@ -119,7 +118,7 @@ function isAlike(one: Expr | undefined, other: Expr): boolean {
     const free = freeNamesIn(expr).map(({ number }) => number);
     const places = new Map(free.map((number, at) => [number, `free ${at}`]));
     return JSON.stringify(expr, (key, value) => {
-      if (key === "binding") return cached(places, value.number, () => `inner ${places.size}`);
+      if (key === "binding") return places.getOrInsertComputed(value.number, () => `inner ${places.size}`);
       return ["span", "type", "accumulator", "site"].includes(key) ? undefined : value;
     });
   };

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { Random } from "../../../search/walk/random-walk.js";
 import { interpret } from "../../../steps/engine.js";
 import type { Model } from "../../../steps/model.js";
@@ -99,7 +98,7 @@ export class LassoSearch {
 
   /** Returns undefined if nothing can be found there. */
   #prepare(instance: Instance): Searched | undefined {
-    const searched = cached(this.#searched, JSON.stringify(instance), () => {
+    const searched = this.#searched.getOrInsertComputed(JSON.stringify(instance), () => {
       if (instance.sets.length > 0) spend("compilation", 0.5);
       const model = modelOf(instance, this.scope);
       if (model === undefined) return undefined;

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { Deadline } from "../../deadline.js";
 import type { Size } from "../../problem.js";
 import { announce, isSmall, type ProofState } from "../../proof-state.js";
@@ -137,6 +136,6 @@ export class LassoStage {
 
   #searchAt(size: Size | undefined, name: string): LassoSearch {
     announce(this.state, "searching for a fair loop", size);
-    return cached(this.#searches, name, () => new LassoSearch(this.state, name));
+    return this.#searches.getOrInsertComputed(name, () => new LassoSearch(this.state, name));
   }
 }

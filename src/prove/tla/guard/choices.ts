@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { Expr } from "../../../tla/core.js";
 import { bodyOf, childrenOf, setsOf } from "../../../tla/evaluate/index.js";
 
@@ -14,7 +13,7 @@ export function choicesIn(formulas: readonly Expr[], wanted: boolean): ReadonlyS
   const isChoice = new Map<Expr, boolean>();
   const pending = formulas.map((formula): [Expr, Polarity] => [formula, wanted ? 1 : -1]);
   for (const [expr, polarity] of pending) {
-    const known = cached(seen, expr, () => new Set());
+    const known = seen.getOrInsertComputed(expr, () => new Set());
     if (known.has(polarity)) continue;
     known.add(polarity);
     for (const set of rangesOf(expr))

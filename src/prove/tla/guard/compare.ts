@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { causeOf } from "../../../base/cause.js";
 import { present } from "../../../base/present.js";
 import { notationOf } from "../../../engine/notation.js";
@@ -94,7 +93,7 @@ export class Comparer {
   }
 
   #runner(isNarrow: boolean): Runner {
-    return cached(this.#runners, isNarrow, () => {
+    return this.#runners.getOrInsertComputed(isNarrow, () => {
       const slots = this.model.proof?.sets?.slots ?? [];
       const initialisations = this.model.initialisations.map((each) => {
         if (!slots.includes(each.slot)) return each;

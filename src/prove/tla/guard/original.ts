@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type { Datum } from "../../../engine/datum.js";
@@ -80,10 +79,12 @@ export class Original {
   imageOf<Given>(read: (id: string) => Given, toDatum: (value: Given) => Datum): State | "no image" | "overflow" {
     try {
       const values = this.translation.variables.map(({ id, of }) => {
-        const known = cached(this.#known, id, () => new Map<unknown, Value>());
+        const known = this.#known.getOrInsertComputed(id, () => new Map<unknown, Value>());
         const value = read(id);
         if (known.size > MAX_KNOWN) known.clear();
-        return cached(known, value, () => fromDatum(this.machine.heap, this.#images.of(toDatum(value), of)));
+        return known.getOrInsertComputed(value, () =>
+          fromDatum(this.machine.heap, this.#images.of(toDatum(value), of)),
+        );
       });
       return { values: new Int32Array(values), level: 1 };
     } catch (error) {

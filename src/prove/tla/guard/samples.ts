@@ -1,5 +1,4 @@
 import { Set as ImmutableSet } from "immutable";
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Random } from "../../../search/walk/random-walk.js";
 import { State } from "../../../typed/interpreter/semantics/frame.js";
@@ -70,8 +69,8 @@ export class Samples {
     const steps = comparer.compareSteps(sample, holds);
     const kindOf = ({ action, image }: Step): string =>
       `${action} ${image.values.map((value, at) => Number(value === sample.image.values[at])).join("")}`;
-    for (const kind of new Set(["", ...steps.map(kindOf)])) cached(this.#parents, holds + kind, () => []).push(sample);
-    if (sample.isReachable) for (const step of steps) cached(this.#frontier, kindOf(step), () => []).push(step);
+    for (const kind of new Set(["", ...steps.map(kindOf)])) this.#parents.getOrInsert(holds + kind, []).push(sample);
+    if (sample.isReachable) for (const step of steps) this.#frontier.getOrInsert(kindOf(step), []).push(step);
     if (comparer.translation.claims.some(({ kind }) => kind === "step invariant"))
       for (const after of [this.#states.oneOf([sample, ...steps]), this.#changed(1, sample) ?? sample])
         comparer.compareClaims(sample, after);

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { unlessThrown } from "../../../base/unless-thrown.js";
 import type { Datum } from "../../../engine/datum.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
@@ -42,7 +41,7 @@ export class Folder {
 
   /** False if the term depends on a state, a bound name, a symbolic constant, or a choice that TLA+ leaves open. */
   #isFixed({ expr: root, scope }: Term): boolean {
-    const reached = cached(this.#reached, root, () => [...reachedFrom([root])]);
+    const reached = this.#reached.getOrInsertComputed(root, () => [...reachedFrom([root])]);
     return reached.every((expr) => {
       if (expr.kind === "native") return isDetermined(expr.name);
       if (expr.kind === "unary") return expr.operator !== "enabled";

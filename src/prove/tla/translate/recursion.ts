@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { Definition, Expr, ExprNode, Name } from "../../../tla/core.js";
 import { reachedFrom } from "../../../tla/evaluate/index.js";
 import { arithmetic, intervalOf } from "./arithmetic.js";
@@ -39,7 +38,7 @@ const is = (value: Value | undefined, expr: Expr | undefined, scope: Scope): boo
 
 export function isRecursive(definition: Definition): boolean {
   const isCall = (expr: Expr) => expr.kind === "call" && expr.target === definition;
-  return cached(recursive, definition, () => [...reachedFrom([definition.body])].some(isCall));
+  return recursive.getOrInsertComputed(definition, () => [...reachedFrom([definition.body])].some(isCall));
 }
 
 /**

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { Span } from "../../../base/source.js";
 import type { Declaration, Definition, Expr, ExprNode, Instance, Name, Spec } from "../../../tla/core.js";
 import { reachedFrom } from "../../../tla/evaluate/index.js";
@@ -151,7 +150,7 @@ const reached = new WeakMap<Expr, readonly Expr[]>();
 export function reaches(root: Term, test: (expr: Expr) => boolean): boolean {
   const terms = new Set([root]);
   for (const { expr: whole, scope } of terms)
-    for (const expr of cached(reached, whole, () => [...reachedFrom([whole])])) {
+    for (const expr of reached.getOrInsertComputed(whole, () => [...reachedFrom([whole])])) {
       if (test(expr)) return true;
       const known = expr.kind === "call" ? scope.names.get(expr.target) : undefined;
       if (known !== undefined && "expr" in known) terms.add(known);

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { type Bound, fixed, hull, type Interval, isAtMost, keyOfBound, numberIn } from "./bounds.js";
 import { draft } from "./draft.js";
 import { refuse, type Sort, UsedAsNumbers } from "./translation.js";
@@ -50,7 +49,7 @@ export function keyOf(type: Type): string {
   const sole = soleOf(type);
   // Each condition and each numeral has a new part, whose key costs less than its entry in the cache.
   if (sole?.kind === "boolean" || sole?.kind === "integer") return keyOfPart(sole);
-  return type.map((part) => cached(keys, part, keyOfPart)).join("|");
+  return type.map((part) => keys.getOrInsertComputed(part, keyOfPart)).join("|");
 }
 
 function keyOfPart(part: Part): string {

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type * as ir from "../../../typed/ir/ir.js";
@@ -102,7 +101,7 @@ function eventStatement(event: ir.CallEvent, span: Span): ir.StatementNode<"let"
 const described = new WeakMap<Copy, ir.CallSite>();
 
 export function describeCall(callee: Copy, context: Context): ir.CallSite {
-  return cached(described, callee, () => {
+  return described.getOrInsertComputed(callee, () => {
     const { use, procedure } = present(callee.caller).call;
     const parameters = procedure.declaration.parameters.map((parameter, at) => {
       const { text: name, span } = parameter.name;

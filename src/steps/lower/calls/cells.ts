@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { Span } from "../../../base/source.js";
 import type * as ir from "../../../typed/ir/ir.js";
 import type { ProcessSymbol } from "../../names/symbols.js";
@@ -39,7 +38,7 @@ export interface Cell extends CellRequest {
 export function cellFor(request: CellRequest, context: Context): Cell {
   const { process, type, span, kind } = request;
   const { variables } = context;
-  return cached(context.cells, JSON.stringify([process?.name, request.key, type]), () => {
+  return context.cells.getOrInsertComputed(JSON.stringify([process?.name, request.key, type]), () => {
     const stored = request.constant === undefined ? withBlank(type) : type;
     const labels: number[] = [];
     const wish = process === undefined ? request.name : `${process.name}.${request.name}`;

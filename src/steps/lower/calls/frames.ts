@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { isInside } from "../../../base/source.js";
 import * as ir from "../../../typed/ir/ir.js";
@@ -45,7 +44,7 @@ function allocate(node: ast.Node, scope: ast.Node, wish: Wish, copy: Copy, conte
   const key = wish.kind === "named" ? name : `${name} ${scope.span.start}`;
   const cell = cellFor({ ...wish, name, key, span: node.span, process: copy.layout.process }, context);
   copy.cells.set(node, cell);
-  cached(copy.scopes, scope, () => []).push(cell);
+  copy.scopes.getOrInsert(scope, []).push(cell);
 }
 
 function allocateCall({ use, procedure }: Call, copy: Copy, context: Context): void {

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { JoinedCode } from "../../../base/joined-code.js";
 import { present } from "../../../base/present.js";
 import { AccessWalk, type StateAccess, walkAsMember } from "../../../typed/ir/analysis/accesses.js";
@@ -49,7 +48,11 @@ export function checkGuestCode(model: ir.Model, context: Context): readonly Join
   // Inner code comes first, so that each lowered statement counts for the innermost written one.
   for (const code of context.guestCode.toReversed()) {
     const process = present(model.processes[lookUp(code.process.declaration, context.processOf)]);
-    const privacy = cached(privacies, process, () => ({ process, observed, ...findSurvivors(process, model) }));
+    const privacy = privacies.getOrInsertComputed(process, () => ({
+      process,
+      observed,
+      ...findSurvivors(process, model),
+    }));
     const statements = unvisited(code.lowered, visited);
     const assignments = statements.flatMap((each): ClaimedAssignment[] => {
       if (each.kind !== "assign" || each.implicit !== undefined) return [];
@@ -82,7 +85,7 @@ function findReaders(model: ir.Model): ReadonlyMap<number, ReadonlySet<string>> 
   const readers = new Map<number, Set<string>>();
   for (const claim of model.claims.filter(({ kind }) => kind !== "reachable")) {
     const access = ({ slot, mode }: StateAccess): void => {
-      if (mode === "read") cached(readers, slot, () => new Set()).add(claim.name);
+      if (mode === "read") readers.getOrInsertComputed(slot, () => new Set()).add(claim.name);
     };
     const walk = new AccessWalk(model, { access });
     for (const expr of expressionsOf(claim)) walk.visitExpr(expr);

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type * as ast from "../../syntax/ast.js";
 import { declarationStatements, declarationsOf, keysOf, rootOf } from "../../syntax/visit.js";
 
@@ -28,7 +27,7 @@ export function findReceivingParameters(
   const addSender = (owner: ast.Declaration, actor: string | undefined): void => {
     for (const { kind, channel, keys } of usesIn(owner))
       if (kind === "send" && actor !== undefined && keys.includes(actor) && keys[0] !== keys[1])
-        cached(senders, channel, () => new Set<number>()).add(keys.indexOf(actor));
+        senders.getOrInsertComputed(channel, () => new Set<number>()).add(keys.indexOf(actor));
   };
   const receives = new Map<ast.Declaration, LinkUse>();
   for (const [owner, actor] of actors) {
@@ -86,7 +85,7 @@ export function useFinder(declarations: readonly ast.Declaration[]): (owner: ast
   const macros = new Map(declarationsOf(declarations, "macro").map((macro) => [macro.name.text, macro]));
   const uses = new Map<ast.Declaration, readonly LinkUse[]>();
   const usesIn = (owner: ast.Declaration): readonly LinkUse[] =>
-    cached(uses, owner, () => declarationStatements(owner).flatMap(usesOf));
+    uses.getOrInsertComputed(owner, () => declarationStatements(owner).flatMap(usesOf));
   const usesOf = (statement: ast.Statement): readonly LinkUse[] => {
     if (statement.kind !== "macro") return directUsesOf(statement);
     const macro = macros.get(statement.name.text);

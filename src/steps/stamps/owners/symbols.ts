@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { componentsOf, fieldTypesOf, type Type, unwrapped } from "../../../typed/ir/ir.js";
 import { isUnbounded, TooComplex } from "../shapes.js";
@@ -58,7 +57,7 @@ export class Symbols {
 
   /** The result of the operation must depend on nothing but the operands. */
   termOf(operation: string, ...operands: readonly Term[]): Term {
-    return cached(this.#terms, `${operation} ${operands}`, () => this.fresh());
+    return this.#terms.getOrInsertComputed(`${operation} ${operands}`, () => this.fresh());
   }
 
   /** A value without stamps. */

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { ORDERS } from "../../../base/channel-order.js";
 import { present } from "../../../base/present.js";
 import type { StampRefusal, StampVariant } from "../../../engine/language.js";
@@ -111,7 +110,7 @@ function withoutLosses(model: Model): Model {
     duplicating && ORDERS[order].isBag ? at : [],
   );
   if (copying.length === 0) return model;
-  return cached(losslessModels, model, () => ({
+  return losslessModels.getOrInsertComputed(model, () => ({
     ...withBodies(model, (body) => withTransfersOfSets(body, copying, ["receive"])),
     steppers: model.steppers.filter(({ kind }) => kind !== "lose"),
   }));

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { Diagnostic } from "../../../base/diagnostic.js";
 import { isOverlapping, type Span } from "../../../base/source.js";
 import grammar from "../grammar.js";
@@ -138,7 +137,7 @@ export class Draft {
    */
   reach(edits: readonly Edit[]): number {
     const key = JSON.stringify(edits);
-    return cached(this.#reached, key, () => this.#reach(edits));
+    return this.#reached.getOrInsertComputed(key, () => this.#reach(edits));
   }
 
   #reach(edits: readonly Edit[]): number {

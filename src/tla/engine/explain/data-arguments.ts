@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { isNameOfData } from "../../../base/words.js";
 import type { Binder, Expr } from "../../core.js";
 import { childrenOf, type Evaluator } from "../../evaluate/index.js";
@@ -11,7 +10,7 @@ const knownBinders = new WeakMap<Expr, readonly Binder[]>();
 export function dataArgumentsOf(evaluator: Evaluator, action: NamedAction): readonly number[] {
   const binders: Binder[] = [];
   for (let { outer } = action; outer?.definition !== undefined; { outer } = outer)
-    binders.push(...cached(knownBinders, outer.definition.body, bindersIn));
+    binders.push(...knownBinders.getOrInsertComputed(outer.definition.body, bindersIn));
   const parameters = action.definition?.parameters.filter(({ arity }) => arity === 0) ?? [];
   return action.arguments.flatMap((argument, at) => {
     const { expr } = unfolded(evaluator, argument);

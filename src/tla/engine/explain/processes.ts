@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { type Remark, subjectOf } from "../../../engine/remark.js";
 import type { AlgorithmProcess, FaultResult, TraceStep, TraceVariable, Wait } from "../../../engine/result.js";
 import type { ProcessPosition } from "../../../engine/step-code.js";
@@ -46,11 +45,11 @@ export class Processes {
 
   constructor(machine: Machine) {
     this.#machine = machine;
-    this.#labels = cached(labelsByFile, machine.spec.source, () => new Map());
+    this.#labels = labelsByFile.getOrInsertComputed(machine.spec.source, () => new Map());
     const found = machine.instances.map((action) => this.#placeOf(action));
     const own = found.flatMap((place) => (place && place.label.routine.kind !== "procedure" ? [place] : []));
     for (const place of own.sort((one, other) => one.label.span.start - other.label.span.start))
-      cached(this.#starts, this.#identify(place), () => place);
+      this.#starts.getOrInsert(this.#identify(place), place);
     this.places = found.map((place) => {
       const process = place && this.#starts.get(this.#identify(place))?.process;
       return place && process && { ...place, process };
@@ -185,7 +184,7 @@ export class Processes {
 
   #labelsAround(offset: number): readonly Label[] {
     const { source, start } = this.#machine.spec.source.fileAt(offset);
-    return cached(this.#labels, start, () => findLabels(source.text, start));
+    return this.#labels.getOrInsertComputed(start, () => findLabels(source.text, start));
   }
 
   #placeOf({ definition, term, prefix, arguments: [argument] }: NamedAction): Place | undefined {

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { lineAt } from "../../../base/sources/locate.js";
 import { BlockedBranches, type Needs } from "../../../engine/nearest-first.js";
@@ -57,8 +56,7 @@ export class StepDescriber {
   }
 
   branches(state: State, isBrief = false): readonly ExecutedBranch<State>[] {
-    const byInstance = new Map<number, Ending[]>();
-    for (const ending of endingsOf(this.#machine, state)) cached(byInstance, ending.instance, () => []).push(ending);
+    const byInstance = Map.groupBy(endingsOf(this.#machine, state), (ending) => ending.instance);
     const all = [...byInstance].flatMap(([instance, endings]) => this.#stepsOf(state, instance, endings));
     return isBrief ? all : all.map((branch) => this.#withEffects(branch));
   }
@@ -99,7 +97,7 @@ export class StepDescriber {
         return { ...wait, ways: wait.ways.map((way) => ({ ...way, parameters })) };
       };
       const isImpossible = trail.evaluations.every(({ term }) => evaluator.level(term) < Level.state);
-      const isUnfair = cached(this.#isUnfair, step.name, () => !isFair(trail.action));
+      const isUnfair = this.#isUnfair.getOrInsertComputed(step.name, () => !isFair(trail.action));
       const needs = this.#needsOf(trail, guard, waiting);
       const leadsTo = (action: string): boolean =>
         emptySet !== undefined &&
@@ -305,7 +303,7 @@ export class StepDescriber {
 
   #nodeOf(instance: number): Node {
     const { evaluator, instances } = this.#machine;
-    return cached(this.#nodes, instance, () => new Node(evaluator, present(instances[instance]).term));
+    return this.#nodes.getOrInsertComputed(instance, () => new Node(evaluator, present(instances[instance]).term));
   }
 
   #whole(): NamedAction {

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { CallError } from "../../../base/call-error.js";
 import { unlessThrown } from "../../../base/unless-thrown.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
@@ -112,7 +111,7 @@ export class Node {
   }
 
   #kept(key: Expr | string, term: Term): Node {
-    return cached(this.#parts, key, () => new Node(this.evaluator, term));
+    return this.#parts.getOrInsertComputed(key, () => new Node(this.evaluator, term));
   }
 }
 

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { Datum } from "../../../engine/datum.js";
 import type { NamedValue } from "../../../engine/result.js";
 import type { Expr, ExprNode } from "../../core.js";
@@ -68,7 +67,7 @@ function filteredIn(node: Node, depth: number): readonly NamedValue[] {
     if (isStored(node.part(set)))
       return namedValues(evaluator, [{ name: oneLine(evaluator, set), value: node.value() }]);
     // `{n \in Node : HasVoted(n)}` counts what its condition finds.
-    const members = node.part(cached(quantifiers, expr, asQuantifier)).cases(MAX_CASES, true);
+    const members = node.part(quantifiers.getOrInsertComputed(expr, asQuantifier)).cases(MAX_CASES, true);
     return members.flatMap((member) => foundBy(member.node, depth + QUANTIFIER_DEPTH));
   }
   const inner = node.inner();

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { lineAt } from "../../../base/sources/locate.js";
 import type { FalseConjunct } from "../../../engine/rejection.js";
@@ -49,8 +48,8 @@ export function blockedBranches(progress: LogProgress, states: readonly State[])
   const known = new Map<Scope, Map<Expr, Cursor[]>>();
   const isOfLog = ({ records }: Cursor): boolean => main.some((each) => each.records === records);
   const readsIn = (term: Term): Cursor[] => {
-    const ofScope = cached(known, term.scope, () => new Map<Expr, Cursor[]>());
-    return cached(ofScope, term.expr, () => cursors.in(term).filter(isOfLog));
+    const ofScope = known.getOrInsertComputed(term.scope, () => new Map<Expr, Cursor[]>());
+    return ofScope.getOrInsertComputed(term.expr, () => cursors.in(term).filter(isOfLog));
   };
   const mayRead = (term: Term): boolean => readsIn(term).length > 0 || cursors.in(term, false, true).some(isOfLog);
   const nodes = new Map<Term, Node>();
@@ -71,7 +70,7 @@ export function blockedBranches(progress: LogProgress, states: readonly State[])
       return true;
     };
     load(machine, now, after);
-    const node = cached(nodes, action.term, () => new Node(evaluator, action.term));
+    const node = nodes.getOrInsertComputed(action.term, () => new Node(evaluator, action.term));
     let ends = 0;
     const walker = new Walk(evaluator, false, { end: () => ++ends > 0, blocked, enters, isDetailed: true });
     // An action constraint that allows no step at all has a better reason than its difference from this one.

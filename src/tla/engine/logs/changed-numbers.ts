@@ -6,7 +6,6 @@
  * have, and the sets grow to a fixed point. The constructs below pass values on without depending on their contents.
  * Any other use reads all numbers inside a value, as a comparison, an assignment to a variable or `CHOOSE` does.
  */
-import { cached } from "../../../base/cached.js";
 import type { Diagnostic } from "../../../base/diagnostic.js";
 import type { Binder, Expr, ExprNode, Name, Spec } from "../../core.js";
 import {
@@ -238,7 +237,7 @@ class Flow {
 
   #build(expr: Expr, parts: Places, key?: PlaceKey): Places {
     if (parts.length === 0) return [];
-    const whole = cached(this.#built, expr, () => new NumberPlaces());
+    const whole = this.#built.getOrInsertComputed(expr, () => new NumberPlaces());
     this.#add(whole.parts, key, parts);
     return [whole];
   }
@@ -255,7 +254,7 @@ class Flow {
 
   #add<K, T>(sets: Map<K, Set<T>>, key: K, items: readonly T[]): void {
     if (items.length === 0) return;
-    const set = cached(sets, key, () => new Set<T>());
+    const set = sets.getOrInsertComputed(key, () => new Set<T>());
     const before = set.size;
     for (const item of items) set.add(item);
     this.#hasGrown ||= set.size > before;

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { Declaration } from "../../core.js";
 import { type Evaluator, expressionsOf, is, Level, part, reachedFrom, type Term } from "../../evaluate/index.js";
 import { itemsOf } from "../../library/operands.js";
@@ -76,9 +75,9 @@ export class Cursors {
     const isPrimed = isInPrime || key !== written;
     const text = oneLine(evaluator, key.expr).replaceAll(" ", "") + (isPrimed ? "'" : "");
     const bound = evaluator.freeNames(key).map(({ use }) => evaluator.isClosed(use) && valueIn(evaluator, use));
-    return cached(this.#known, `${sequence} ${text} ${bound.filter((each) => each !== false)}`, () => {
+    return this.#known.getOrInsertComputed(`${sequence} ${text} ${bound.filter((each) => each !== false)}`, () => {
       const { heap } = evaluator;
-      const records = cached(this.#records, sequence, () => itemsOf(heap, sequence));
+      const records = this.#records.getOrInsertComputed(sequence, () => itemsOf(heap, sequence));
       const value = evaluator.value(key);
       const read = () => (isHead ? records.length + 1 - tupleLength(heap, value()) : toInteger(heap, value()));
       const index = () => (attempt(read) ?? Number.NaN) + Number(isPrimed);

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { EndedSearch } from "../../../engine/engine.js";
 import type { CheckResult } from "../../../engine/result.js";
 import type { Machine } from "../machine.js";
@@ -81,7 +80,7 @@ export class LogProgress {
     const { volatileReads } = machine.effects;
     const visited = new Map<number, State[]>();
     const isNew = (state: State): boolean => {
-      const bucket = cached(visited, this.#system.hash(state), () => []);
+      const bucket = visited.getOrInsert(this.#system.hash(state), []);
       return !bucket.some((each) => this.#system.equals(each, state)) && bucket.push(state) > 0;
     };
     const found: State[] = [];

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { Expr, Name } from "../../core.js";
 
 /** Returns all strings that an expression can be; undefined if the text does not list them. */
@@ -11,7 +10,7 @@ export type KnownKeys = (key: Expr) => readonly string[] | undefined;
  */
 export function knownKeysIn(all: readonly Expr[]): KnownKeys {
   const bound = new Map<Name, (Expr | undefined)[]>();
-  for (const [name, value] of all.flatMap(bindingsOf)) cached(bound, name, () => []).push(value);
+  for (const [name, value] of all.flatMap(bindingsOf)) bound.getOrInsert(name, []).push(value);
   const sourcesOf = (expr: Expr) => {
     if (expr.kind === "if") return [expr.then, expr.else];
     if (expr.kind !== "call") return undefined;

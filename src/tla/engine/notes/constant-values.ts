@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { Declaration, Definition, Expr, Name } from "../../core.js";
 import { bindersOf, childrenOf, reachedFrom } from "../../evaluate/index.js";
 
@@ -36,7 +35,7 @@ function inferSorts(roots: readonly Expr[], isOwn: (definition: Definition) => b
   const sorts = new Map<Expr | Name, Sort>();
   const of = (node: Expr | Name): Sort => {
     const key = node.kind === "call" && node.args.length === 0 ? node.target : node;
-    return find(cached(sorts, key, () => ({})));
+    return find(sorts.getOrInsert(key, {}));
   };
   const mark = (kind: Sort["kind"], nodes: readonly Expr[], inner?: Sort): void => {
     for (const node of nodes) unify(of(node), { kind, inner: inner ?? {} });

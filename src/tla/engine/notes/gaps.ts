@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { ArmSet } from "../../../engine/arms.js";
 import { type Gap, gapsOfWarnings } from "../../../engine/remarks/gap.js";
 import type { Spec } from "../../core.js";
@@ -16,8 +15,8 @@ export function listGaps({ machine, misreadings = [] }: TlaModel, arms: ArmSet):
   // The search may have chosen further data files by its state.
   const numbers = lateAccess(spec) === undefined ? [] : gapsOfWarnings(changedNumbersRead(spec));
   const late = numbers.filter(({ reason }) => !misreadings.some((known) => known.reason === reason));
-  const samples = cached(samplings, spec, () => listSamplings(spec)).flatMap(
-    (each) => gapOfSampling(each, spec, (call) => randomCalls.hasDrawn(call, arms)) ?? [],
-  );
+  const samples = samplings
+    .getOrInsertComputed(spec, () => listSamplings(spec))
+    .flatMap((each) => gapOfSampling(each, spec, (call) => randomCalls.hasDrawn(call, arms)) ?? []);
   return [...misreadings, ...late, ...samples];
 }

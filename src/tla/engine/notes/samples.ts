@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { closureOf } from "../../../base/closure.js";
 import { locationOf } from "../../../base/module-location.js";
 import type { Gap } from "../../../engine/remarks/gap.js";
@@ -52,7 +51,9 @@ export class ConstantDefinitions {
     if (call.kind !== "call" || call.target.kind === "parameter") return undefined;
     const definition = call.target.kind === "definition" ? call.target : call.target.definition;
     if (definition === undefined || definition.isInLet || definition.parameters.length > 0) return undefined;
-    return cached(this.#changes, definition, () => this.#mayChange(definition.body)) ? undefined : definition;
+    return this.#changes.getOrInsertComputed(definition, () => this.#mayChange(definition.body))
+      ? undefined
+      : definition;
   }
 
   #mayChange(root: Expr): boolean {

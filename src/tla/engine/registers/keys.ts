@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { Expr, ExprNode, Name } from "../../core.js";
 import { bodyOf, nativeNameOf } from "../../evaluate/index.js";
 
@@ -17,7 +16,7 @@ export function callsIn(exprs: Iterable<Expr | undefined>, ...natives: readonly 
 export function keyFinder(all: ReadonlySet<Expr>): (key: Expr | undefined) => readonly Key[] | undefined {
   /** The arguments of each parameter, and the elements of each name of a `\A`. Undefined stands for any value. */
   const meanings = new Map<Name, (Expr | undefined)[]>();
-  const add = (name: Name, ...exprs: (Expr | undefined)[]) => cached(meanings, name, () => []).push(...exprs);
+  const add = (name: Name, ...exprs: (Expr | undefined)[]) => meanings.getOrInsert(name, []).push(...exprs);
   for (const expr of all) {
     if (expr.kind === "instance")
       for (const { declaration } of expr.instance.substitutions) add(declaration, undefined);

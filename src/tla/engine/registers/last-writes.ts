@@ -1,5 +1,4 @@
 import { leastEnough } from "../../../base/bounds.js";
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { isSwitchedOff } from "../../../base/shortcuts.js";
 import type { Engine, NumberedStates } from "../../../engine/engine.js";
@@ -39,7 +38,7 @@ const known = new WeakMap<Machine, DroppedWrites | undefined>();
 
 /** Returns undefined if a search by compiled code has to stop at its first write. */
 export function droppedWritesOf(machine: Machine): DroppedWrites | undefined {
-  return cached(known, machine, () => findDroppedWrites(machine));
+  return known.getOrInsertComputed(machine, () => findDroppedWrites(machine));
 }
 
 function findDroppedWrites(machine: Machine): DroppedWrites | undefined {
@@ -61,7 +60,7 @@ function findDroppedWrites(machine: Machine): DroppedWrites | undefined {
     if (keys === undefined || keys.some((each) => typeof each === "string" && !each.startsWith("s:"))) return undefined;
     const literal =
       value?.kind === "integer" || value?.kind === "boolean" || value?.kind === "string" ? value.value : undefined;
-    for (const each of keys) areFlags &&= literal !== undefined && cached(literals, each, () => literal) === literal;
+    for (const each of keys) areFlags &&= literal !== undefined && literals.getOrInsert(each, literal) === literal;
     for (const each of keys) literals.set(each, literal);
   }
   const ofSteps = [spec.specification, spec.init, spec.next, ...spec.actionConstraints, ...spec.properties];

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Definition, Expr, ExprNode } from "../../core.js";
 import { armsOf, type Evaluator, is, Level, part, type Term, type TermOf } from "../../evaluate/index.js";
@@ -100,11 +99,11 @@ export class Requirements {
     this.#parts = 0;
     // `\A i \in S : []P(i)` has a conjunct for each `i`.
     const byExpr = new Map<Expr, Term[]>();
-    for (const { term } of conjuncts) cached(byExpr, term.expr, () => []).push(term);
+    for (const { term } of conjuncts) byExpr.getOrInsert(term.expr, []).push(term);
     for (const [expr, terms] of byExpr) {
       const whole = (formula: Expr) => terms.map((term) => part(term, formula));
       const position = { claim, wanted: true, premise: undefined, depth: 0, with: whole };
-      cached(this.#forbidding, claim, () => new Map()).set(expr, this.#add(present(terms[0]), position));
+      this.#forbidding.getOrInsertComputed(claim, () => new Map()).set(expr, this.#add(present(terms[0]), position));
     }
   }
 

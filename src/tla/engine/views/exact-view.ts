@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { listAcceptedBounds } from "../../../base/config-expectations.js";
 import type { Span } from "../../../base/source.js";
 import { findingOn } from "../../../engine/finding.js";
@@ -95,7 +94,7 @@ interface Obstacle {
 const judges = new WeakMap<Machine, Judge>();
 
 function judgeOf(machine: Machine, view: Named): Judge {
-  return cached(judges, machine, () => new Judge(machine, view));
+  return judges.getOrInsertComputed(machine, () => new Judge(machine, view));
 }
 
 class Judge {

@@ -30,7 +30,7 @@ export function mayWriteUnseen(machine: Machine, hidden: readonly Declaration[])
   const states = new Map<string, State>();
   let steps = 0;
   const add = (state: State): boolean => {
-    if (!states.has(viewOf(state))) states.set(viewOf(state), state);
+    states.getOrInsert(viewOf(state), state);
     return ++steps < MAX_STEPS;
   };
   new TlaSystem(machine, [], []).initial({ state: add, fault: () => true });

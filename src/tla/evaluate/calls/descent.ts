@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { isStackOverflow } from "../../../base/limits.js";
 import type { Span } from "../../../base/source.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
@@ -55,12 +54,12 @@ export function gaugeOf(body: Expr, { heap }: Runtime, compile: (operand: Expr) 
 export function noteUnwinding(error: unknown, run: Runtime, gauge: Gauge | undefined): void {
   if (!isStackOverflow(error) && !(error instanceof EvaluationFault && error.fault.kind === "recursion")) return;
   const { depth } = run;
-  const { samples } = cached(descents, error as Error, () => ({ depth, samples: new Map() }));
+  const { samples } = descents.getOrInsertComputed(error as Error, () => ({ depth, samples: new Map() }));
   if (gauge === undefined || depth % SAMPLING.period >= SAMPLING.calls) return;
   // A guard that recurses itself fails at once.
   run.depth = Number.POSITIVE_INFINITY;
   try {
-    cached(samples, gauge.body, () => []).push(gauge.measure());
+    samples.getOrInsert(gauge.body, []).push(gauge.measure());
   } finally {
     run.depth = depth;
   }

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Definition, Expr, Parameter } from "../../core.js";
 import { childrenOf, reachedFrom } from "../../expressions.js";
@@ -84,7 +83,7 @@ export function isPureCall(term: Term, context: Context): boolean {
   const { run } = context;
   const definition = definitionOf(term);
   if (definition === undefined || definition.body.kind === "native") return false;
-  if (!cached(worthKeeping, definition, () => isCostlyAndPure(definition, run))) return false;
+  if (!worthKeeping.getOrInsertComputed(definition, () => isCostlyAndPure(definition, run))) return false;
   if (!maySite(term, context) || !isPlain(run.analysis.facts(term).traits)) return false;
   const { call, passed } = withCells(term, context, new Frame());
   const mayGain = passed.some(({ argument }) => isComputed(argument, context));

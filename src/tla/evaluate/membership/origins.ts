@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { Expr, Spec } from "../../core.js";
 import { armsOf, bindersOf, bodyOf, childrenOf, setsOf } from "../../expressions.js";
 import { meaningsIn } from "../choices.js";
@@ -36,7 +35,7 @@ function originsOfNames(spec: Spec): ReadonlyMap<unknown, readonly Origin[]> {
     if (expr.kind !== "binary" || expr.operator !== "equal") continue;
     const [left] = operatorOf(expr.left) === "prime" ? childrenOf(expr.left) : [expr.left];
     if (left?.kind === "call" && left.target.kind === "variable")
-      cached(origins, left.target, (): Origin[] => []).push([expr.right, 0]);
+      origins.getOrInsert(left.target, []).push([expr.right, 0]);
   }
   return origins;
 }
@@ -46,7 +45,7 @@ function originsOf([expr, depth]: Origin, spec: Spec): readonly Origin[] {
   if (expr.kind === "call") {
     const body = bodyOf(expr);
     if (body) return at(depth, [body.kind === "native" ? { ...body, args: expr.args } : body]);
-    const origins = cached(originsBySpec, spec, originsOfNames).get(expr.target) ?? [];
+    const origins = originsBySpec.getOrInsertComputed(spec, originsOfNames).get(expr.target) ?? [];
     return origins.map(([origin, more]) => [origin, depth + more]);
   }
   switch (operatorOf(expr)) {
@@ -90,7 +89,7 @@ export function mayBeUnlisted(set: Expr, spec: Spec): boolean {
   const seen = new Map<Expr, Set<number>>();
   const pending = at(0, [set]);
   for (const [expr, depth] of pending) {
-    const depths = cached(seen, expr, () => new Set<number>());
+    const depths = seen.getOrInsertComputed(expr, () => new Set<number>());
     if (depth < 0 || depth > MAX_DEPTH || depths.has(depth)) continue;
     if (depth === 0 && UNLISTED.has(operatorOf(expr))) return true;
     depths.add(depth);

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { isSwitchedOff } from "../../../base/shortcuts.js";
 import type { Declaration, Definition, Parameter } from "../../core.js";
@@ -82,7 +81,7 @@ export class Border {
 
   /** An instance that has one scope for all its uses has one in the twin, too: `ENABLED` compares them. */
   #module(module: ModuleScope): ModuleScope {
-    return cached(this.#modules, module, () => {
+    return this.#modules.getOrInsertComputed(module, () => {
       const outer = module.outer && this.#module(module.outer);
       const copy = (): ModuleScope => {
         const substitutions = new Map<Declaration, TermBinding>();
@@ -91,7 +90,7 @@ export class Border {
         return new ModuleScope(outer, substitutions);
       };
       const [instance] = [...(module.outer?.instances ?? [])].find(([, each]) => each === module) ?? [];
-      return outer && instance ? cached(outer.instances, instance, copy) : copy();
+      return outer && instance ? outer.instances.getOrInsertComputed(instance, copy) : copy();
     });
   }
 

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { isStackOverflow } from "../../../base/limits.js";
 import { isForced, isSwitchedOff } from "../../../base/shortcuts.js";
 import { type Heap, NotInScratch, OutOfCredit, UNIT_BYTES, UNIT_WORDS, UNLIMITED } from "../../values/heap.js";
@@ -209,7 +208,7 @@ export abstract class Movable<T> {
 
   #runIn(twin: Twin): T {
     this.#moved ??= new WeakMap();
-    const code = cached(this.#moved, twin, () => this.compileFor(twin));
+    const code = this.#moved.getOrInsertComputed(twin, () => this.compileFor(twin));
     const { heap } = twin.run;
     const { writer, effort, maxEffort, hasEarlyMove } = heap;
     const { copiedWords } = twin.border;

@@ -64,7 +64,7 @@ export function withEarlyTests(terms: readonly Term[], context: Context, goal: G
       const test = earlyTest(term, context, goal, sourceOf.size === indices.size);
       const variables = new Set<Declaration>();
       analysis.addFree(term, variables);
-      for (const variable of variables) if (!sourceOf.has(variable)) sourceOf.set(variable, at + 1);
+      for (const variable of variables) sourceOf.getOrInsert(variable, at + 1);
       const sources = [...variables].map((variable) => sourceOf.get(variable) ?? 0);
       return { term, sources, home: Math.max(0, ...sources), test };
     });

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
 import type { Value } from "../../values/index.js";
 import type { Cell, Runtime, Step, Test } from "../context.js";
@@ -57,7 +56,7 @@ export class SharedAction {
     const { heap } = this.run;
     let key = "";
     for (const [at, cell] of cells.entries()) if (this.#guardCells.has(cell)) key += `${values[at]?.value} `;
-    const known = cached(this.#truths, key, () => ({ expansion: -1, isTrue: true }));
+    const known = this.#truths.getOrInsert(key, { expansion: -1, isTrue: true });
     let work = 0;
     return () => {
       if (work > MAX_WORK || owner.wideSets.draws !== undefined) return undefined;

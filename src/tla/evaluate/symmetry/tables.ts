@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { isStackOverflow } from "../../../base/limits.js";
 import { isSwitchedOff } from "../../../base/shortcuts.js";
 import { EvaluationFault } from "../../../engine/transition-system.js";
@@ -57,6 +56,6 @@ export function symmetricTable(formula: TermOf<"function">, context: Context): V
       watch.cause = cause;
     }
   };
-  const known = cached(tables, run, () => new Map());
-  return cached(known, formula.expr, test);
+  const known = tables.getOrInsertComputed(run, () => new Map());
+  return known.getOrInsertComputed(formula.expr, test);
 }

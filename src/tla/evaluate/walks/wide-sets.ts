@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { type Draws, MAX_LISTED } from "../../../engine/draws.js";
 import type { Expr } from "../../core.js";
 import { cardinality, type Heap, randomElement, setOf, UNSET, type Value } from "../../values/index.js";
@@ -53,13 +52,7 @@ export class WideSets {
     let reads: Reads | undefined;
     const drawn = guarded(context.run, at.expr.span, () => {
       reads ??= countReads(pattern.cell);
-      return this.#draw(
-        elements,
-        size,
-        visit,
-        reads,
-        cached(this.#taken, at.expr, () => []),
-      );
+      return this.#draw(elements, size, visit, reads, this.#taken.getOrInsert(at.expr, []));
     });
     return () => {
       elements = set();

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { Diagnostic } from "../../../base/diagnostic.js";
 
 /** The name of a field, or an index from 1. Undefined stands for any key, and for the elements of a set. */
@@ -22,7 +21,7 @@ export class NumberPlaces {
   #part(key: PlaceKey, mayAddKeys: boolean): NumberPlaces {
     const maxKeys = typeof key === "number" ? MAX_INDICES : MAX_FIELDS;
     const hasRoom = this.parts.has(key) || (mayAddKeys && this.parts.size < maxKeys);
-    const known = cached(this.parts, hasRoom ? key : undefined, () => new Set<NumberPlaces>());
+    const known = this.parts.getOrInsertComputed(hasRoom ? key : undefined, () => new Set<NumberPlaces>());
     const [part = new NumberPlaces()] = known;
     known.add(part);
     return part;

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { Diagnostic } from "../../../base/diagnostic.js";
 import type { DataHost, SpecData, WriteMode } from "../../core.js";
 import { copyValue, fromString, type Heap, isStorable, tupleOf, type Value } from "../../values/index.js";
@@ -75,9 +74,9 @@ export class DataStore {
 
   /** @param format identifies what `parse` does, on any heap */
   parsed(heap: Heap, path: string, format: string, parse: (file: DataFile) => Value): Value {
-    const values = cached(this.#values, heap, () => new Map<string, Parsed>());
+    const values = this.#values.getOrInsertComputed(heap, () => new Map<string, Parsed>());
     const key = `${format}\0${path}`;
-    return cached(values, key, () => {
+    return values.getOrInsertComputed(key, () => {
       const text = this.text(path);
       if (text === undefined) throw missingFile(path);
       const intern = (string: string): Value => {
@@ -106,8 +105,7 @@ export class DataStore {
   }
 
   #noteChangedNumber(path: string, keys: readonly PlaceKey[], warning: () => Diagnostic): void {
-    const { places, warnings } = cached(
-      this.changedNumbers,
+    const { places, warnings } = this.changedNumbers.getOrInsertComputed(
       path,
       (): ChangedNumbers => ({ places: new NumberPlaces(), warnings: [] }),
     );

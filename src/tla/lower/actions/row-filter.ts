@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { ALWAYS, and, assuming, equals, literal, NEVER, type Node, not, or } from "../terms/index.js";
 import { BLOCKED, type Step } from "./steps.js";
 
@@ -19,7 +18,7 @@ export function requirementsOf(cells: readonly Node[], body: Step): readonly Req
   let guard = ALWAYS;
   for (let step = body; step.kind === "if" && step.no === BLOCKED; step = step.yes) guard = and(guard, step.condition);
   const known = new Map(cells.map((cell) => [cell, true]));
-  const isPicked = (node: Node): boolean => cached(known, node, () => node.operands.some(isPicked));
+  const isPicked = (node: Node): boolean => known.getOrInsertComputed(node, () => node.operands.some(isPicked));
   const found: Requirement[] = [];
   for (const [column, cell] of cells.entries()) {
     for (let number = cell.low; number <= cell.high && cell.high - cell.low < MAX_NUMBERS; number++) {
@@ -35,7 +34,7 @@ function weakened(guard: Node, fact: Node, isPicked: (node: Node) => boolean): N
   const [weaker, stronger] = [new Map<Node, Node>(), new Map<Node, Node>()];
   /** @param unknown replaces the parts that the fact does not decide */
   const replace = (node: Node, unknown: Node): Node =>
-    cached(unknown === ALWAYS ? weaker : stronger, node, () => {
+    (unknown === ALWAYS ? weaker : stronger).getOrInsertComputed(node, () => {
       const { operation, first, second } = node;
       if (!isPicked(node)) return node;
       if (operation === "not") return not(replace(first, not(unknown)));

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { withSpan } from "../../../engine/abi/unsupported.js";
 import type { Machine } from "../../engine/machine.js";
@@ -100,7 +99,7 @@ export class UnrolledSpec {
     const run = this.#run;
     const writes: Writes = new Map();
     for (const [index, value] of present(frame.next).entries()) {
-      const stored = value && cached(present(this.#stores[index]), value, () => this.#store(index, value));
+      const stored = value && present(this.#stores[index]).getOrInsertComputed(value, () => this.#store(index, value));
       run.fail(stored?.failure ?? ALWAYS);
       for (const [cell, node] of stored?.value ?? []) writes.set(cell, node);
     }

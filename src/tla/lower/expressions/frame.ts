@@ -60,8 +60,7 @@ export class Expressions {
    * @param context says which variables `now` and `next` have
    */
   frame(now: Variables, next: Variables | undefined, context = this.context): Frame {
-    const ofState = this.#byState.get(now) ?? new Map();
-    this.#byState.set(now, ofState);
+    const ofState = this.#byState.getOrInsertComputed(now, () => new Map());
     return new Frame(this, context, now, next, [this.#constants, ofState, new Map()]);
   }
 }

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { Parameter } from "../../core.js";
 import { Cell } from "../../evaluate/context.js";
 import type { Analysis } from "../../evaluate/facts.js";
@@ -46,10 +45,10 @@ export class Keys {
     const { expr, scope } = binding.term;
     if (expr.kind === "call" && expr.target.kind === "parameter" && expr.args.length === 0)
       return this.#ofBinding(scope.get(expr.target));
-    return cached(this.#ofBindings, binding, () => this.#idOf(this.of(binding.term)));
+    return this.#ofBindings.getOrInsertComputed(binding, () => this.#idOf(this.of(binding.term)));
   }
 
   #idOf(item: unknown): number {
-    return cached(this.#ids, item, () => this.#ids.size);
+    return this.#ids.getOrInsert(item, this.#ids.size);
   }
 }

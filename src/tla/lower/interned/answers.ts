@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { unlessThrown } from "../../../base/unless-thrown.js";
 import { NODE_HEADER, WORD_COUNT } from "../../../engine/abi/heap-layout.js";
@@ -89,8 +88,8 @@ class Answers {
     this.#results[number] ??= new Map();
     const results = this.#results[number];
     if (module === undefined) {
-      const definition = cached(this.#definitions, name, () => this.#compile(name));
-      return this.#encode(cached(results, tuple, () => definition(valuesOf(heap, tuple))));
+      const definition = this.#definitions.getOrInsertComputed(name, () => this.#compile(name));
+      return this.#encode(results.getOrInsertComputed(tuple, () => definition(valuesOf(heap, tuple))));
     }
     const native = present(nativeOf(module, name));
     const run = (): Value => {
@@ -102,7 +101,7 @@ class Answers {
       // A pure operator uses only the heap.
       return force(heap, native.run({ heap } as NativeContext, ...args));
     };
-    return this.#encode(native.arguments.includes("operator") ? run() : cached(results, tuple, run));
+    return this.#encode(native.arguments.includes("operator") ? run() : results.getOrInsertComputed(tuple, run));
   }
 
   #compile(name: string): (values: readonly Value[]) => Value {

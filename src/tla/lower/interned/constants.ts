@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Nodes } from "../../../engine/abi/stored-layout.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
@@ -137,7 +136,7 @@ export function encoder(heap: Heap, known: Map<Value, number>, wordOfNode: (node
     const tag = heap.header(value) & Tag.TAG;
     const scalar = scalarIfAny(heap, value);
     if (scalar !== undefined) return scalar;
-    return cached(known, value, () => {
+    return known.getOrInsertComputed(value, () => {
       if (tag === Tag.STRING) return wordOfNode([STRING_MARK, ...unitsOf(textOf(heap, value))]);
       const isTuple = tupleLength(heap, value) >= 0;
       const mark = tag === Tag.SET ? SET_MARK : isTuple ? TUPLE_MARK : wordOf(domainOf(heap, value));
@@ -194,7 +193,7 @@ export function decode(
     );
   const partOf = (item: number): Value => decode(heap, tokens, nodes, item, known);
   const values = items.map((item) =>
-    known === undefined || item & 1 ? partOf(item) : cached(known, item, () => partOf(item)),
+    known === undefined || item & 1 ? partOf(item) : known.getOrInsertComputed(item, () => partOf(item)),
   );
   if (mark === SET_MARK) return sortedSetOf(heap, values);
   return mark === TUPLE_MARK ? tupleOf(heap, values) : functionOf(heap, partOf(mark), values);

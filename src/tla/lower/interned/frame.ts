@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { OutOfWork, withinUnits } from "../../../base/meter.js";
 import { present } from "../../../base/present.js";
 import { unlessThrown } from "../../../base/unless-thrown.js";
@@ -226,7 +225,7 @@ export class Frame {
   isFixed(term: Term): boolean {
     const { module, translation, cheap } = this.unit;
     if (!this.context.run.analysis.isFixed(term)) return false;
-    return !wideModules.has(module) || cached(cheap, translation.keys.of(term), () => this.#isCheap(term));
+    return !wideModules.has(module) || cheap.getOrInsertComputed(translation.keys.of(term), () => this.#isCheap(term));
   }
 
   #isCheap(term: Term): boolean {
@@ -243,7 +242,7 @@ export class Frame {
     const { constants, keys, context } = this.unit.translation;
     // A value that `Init` has computed has not counted its events.
     const key = `${keys.of(term)} ${this.context.run === context.run}`;
-    const { value, hasEvent } = cached(constants, key, () => {
+    const { value, hasEvent } = constants.getOrInsertComputed(key, () => {
       const { watch } = this.context.run;
       const before = watch?.events;
       try {

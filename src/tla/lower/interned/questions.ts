@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { HostedCode } from "../../../engine/abi/hosted.js";
 import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
@@ -53,7 +52,7 @@ export class Questions {
   }
 
   #keptQuestion(native: Asked, values: readonly Local[]): Word {
-    const callee = cached(this.#callees, `${native.module ?? ""}!${native.name}`, () => {
+    const callee = this.#callees.getOrInsertComputed(`${native.module ?? ""}!${native.name}`, () => {
       const { defined, define } = declare(this.context, values.length, 1);
       define((...given) => remembered(given, KEPT_BITS, this.#question(native, [], given)));
       return defined;

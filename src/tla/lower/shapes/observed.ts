@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import {
   compare,
@@ -131,7 +130,7 @@ export class Observed {
   }
 
   #at(key: Value): Observed {
-    return cached(this.#entries, key, () => {
+    return this.#entries.getOrInsertComputed(key, () => {
       this.#count(key);
       return new Observed(this.tally, this.nesting + 1);
     });

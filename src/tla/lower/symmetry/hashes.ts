@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { isSwitchedOff } from "../../../base/shortcuts.js";
 import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
@@ -49,7 +48,7 @@ export class PlaceHashes {
   }
 
   #resultOf(place: Place): number {
-    return cached(this.#results, place, () => this.#context.allocate(IS_KNOWN + 4));
+    return this.#results.getOrInsertComputed(place, () => this.#context.allocate(IS_KNOWN + 4));
   }
 
   /** Pushes the row or the hash of a place that is up to date. */
@@ -73,7 +72,7 @@ export class PlaceHashes {
 
   #atomTable(atoms: readonly Value[]): number {
     const resultOf = (atom: Value) => [this.#rowOf(atom), this.#orbits.hashes.hashOf(atom)];
-    return cached(this.#atomTables, atoms.join(), () =>
+    return this.#atomTables.getOrInsertComputed(atoms.join(), () =>
       this.#context.storeWords(Uint32Array.from(atoms.flatMap(resultOf))),
     );
   }
@@ -81,7 +80,7 @@ export class PlaceHashes {
   #rowOf(constant: Value): number {
     const { hashes } = this.#orbits;
     if (!hashes.hasModelValues(constant)) return 0;
-    return cached(this.#constantRows, constant, () => {
+    return this.#constantRows.getOrInsertComputed(constant, () => {
       const start = hashes.rowOf(constant);
       return this.#storeRow((row) => row.set(hashes.table.subarray(start, start + row.length)));
     });
@@ -145,8 +144,8 @@ export class PlaceHashes {
     const tables = new Map<number, Uint32Array>();
     for (const [element, cell] of bits) {
       const store = (): number => this.#storeRow((row) => this.#orbits.hashes.addElement(row, element, 1));
-      const table = cached(tables, bitOf(layout, cell) >> 5, () => new Uint32Array(32));
-      table[bitOf(layout, cell) & 31] = cached(this.#elementRows, element, store);
+      const table = tables.getOrInsertComputed(bitOf(layout, cell) >> 5, () => new Uint32Array(32));
+      table[bitOf(layout, cell) & 31] = this.#elementRows.getOrInsertComputed(element, store);
     }
     const bit = code.local("i32");
     for (const [word, mask] of masksOf(layout, bits.values())) {

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
 import type { Layout } from "../../../typed/compiler/layout/state-layout.js";
@@ -106,7 +105,7 @@ function writeRenaming(
   const index = code.local("i32");
   const tables = new Map<string, number>();
   const renameTag = ({ tag, shape: { atoms, high } }: Place): void => {
-    const table = cached(tables, atoms.join(), () => context.storeWords(tagDistances(orbits, atoms)));
+    const table = tables.getOrInsertComputed(atoms.join(), () => context.storeWords(tagDistances(orbits, atoms)));
     const bit = bitOf(state.layout, tag);
     state.push(code, tag, high + 1).tee(index);
     code.i32(atoms.length).op("i32.lt_u");

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { isSwitchedOff } from "../../../base/shortcuts.js";
 import type { Expr } from "../../../typed/ir/ir.js";
 import type { ExprNode } from "../../core.js";
@@ -35,7 +34,7 @@ export class LoweredAtoms {
   readonly #texts = new Map<string, { readonly expr: Term["expr"]; count: number }>();
 
   static of(lowered: LoweredCode): LoweredAtoms {
-    return cached(known, lowered, () => new LoweredAtoms(lowered));
+    return known.getOrInsertComputed(lowered, () => new LoweredAtoms(lowered));
   }
 
   /** @throws Unsupported */
@@ -70,9 +69,9 @@ export class LoweredAtoms {
     const inner = expr.kind === "unary" ? expr.operand : expr;
     const parts =
       inner.kind === "angle" ? [inner.action, inner.subscript] : inner.kind === "and" ? inner.items : [inner];
-    const numbers = parts.map((each) => cached(this.#numbers, each, () => this.#numbers.size));
+    const numbers = parts.map((each) => this.#numbers.getOrInsert(each, this.#numbers.size));
     const key = `${expr.kind === "unary" && expr.operator} ${inner.kind} ${numbers}`;
-    return cached(this.#texts, key, () => ({ expr, count: 0 }));
+    return this.#texts.getOrInsert(key, { expr, count: 0 });
   }
 
   readonly #numbers = new Map<Term["expr"], number>();

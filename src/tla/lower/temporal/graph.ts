@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { CompiledStatePredicates, EmitTarget, EmittedStatePredicates } from "../../../engine/abi/abi.js";
 import type { Atom } from "../../../engine/abi/parts.js";
@@ -80,7 +79,7 @@ export function writeForHangs(lowered: LoweredCode, ofStates: readonly Atom[], c
       code.i32(mix(at, 1) << 1);
       const { change, guard, rest } = present(atoms.ofSteps[at]);
       for (const test of rest ? [rest] : [change, guard])
-        if (test) code.call(cached(tests, test, () => writeTruth(test, evaluation))).op("i32.mul");
+        if (test) code.call(tests.getOrInsertComputed(test, () => writeTruth(test, evaluation))).op("i32.mul");
       code.op("i32.xor");
     }
     code.memory("i32.store", originCells.transfer);
@@ -89,7 +88,7 @@ export function writeForHangs(lowered: LoweredCode, ofStates: readonly Atom[], c
   const hashes = new Map<string, Callee>();
   const beforeEmit = (_: number, instance: number): Callee => {
     const own = atoms.ofSteps.flatMap(({ instances }, at) => (instances?.includes(instance) === false ? [] : at));
-    return cached(hashes, own.join(), () => writeHash(own));
+    return hashes.getOrInsertComputed(own.join(), () => writeHash(own));
   };
   return { beforeEmit, truths: writeTruths(atoms, ofStates as readonly TlaAtom[], context) };
 }

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { FAULT, TRUE } from "../../../engine/abi/abi.js";
 import { FunctionContext } from "../../../typed/compiler/context/function-context.js";
@@ -57,7 +56,7 @@ export class Labels {
   /** Returns `label(successor)` for the branches of an instance. */
   of(instance: number): Callee {
     const mask = present(this.#masks[instance]);
-    return cached(this.#byMask, mask.join(), () => {
+    return this.#byMask.getOrInsertComputed(mask.join(), () => {
       const { defined, define } = declare(this.#context, 1, 0);
       const restrict = (bits: number, word: number): Word => {
         const [label, taken] = [this.list.label + 4 * word, this.#taken + 4 * word];

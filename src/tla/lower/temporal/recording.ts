@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { type EmitTarget, FAULT, type RecordingCells } from "../../../engine/abi/abi.js";
 import { entry, stepLogSizes, TRUTHS_PER_WORD } from "../../../search/packed/step-log.js";
@@ -82,7 +81,7 @@ export class Recording {
     const known = new Map<string, Callee>();
     return (transition: number, instance: number): Callee => {
       const [label, check] = [this.#labels.of(instance), ofSearch(transition)];
-      return cached(known, `${label.index} ${check?.index}`, () => {
+      return known.getOrInsertComputed(`${label.index} ${check?.index}`, () => {
         const { defined, define } = declare(this.context, 1, 0);
         define((frame) => inTurn(when(this.#isOn, call(label, frame)), check ? call(check, frame) : SKIP));
         return defined;
@@ -171,7 +170,7 @@ export class Recording {
   #truthOf(atom: number): Callee {
     const { context } = this;
     const evaluation = { context, frame: context.frames.at(0), counting: undefined };
-    return cached(this.#truths, atom, () => writeTruth(present(this.#atoms.ofStates[atom]), evaluation));
+    return this.#truths.getOrInsertComputed(atom, () => writeTruth(present(this.#atoms.ofStates[atom]), evaluation));
   }
 
   /** The graph asks for the truths in the states that are not expanded. It needs none of assumed fairness there. */

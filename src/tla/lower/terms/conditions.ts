@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { ALWAYS, type Graph, isLiteral, NEVER, type Node, nodeOf } from "./nodes.js";
 
@@ -153,9 +152,7 @@ function joinAll(operation: Junction, nodes: readonly Node[]): Node {
 function factoredAll(outer: Junction, parts: readonly Node[], side: 0 | 1): readonly Node[] {
   const inner = outer === "and" ? "or" : "and";
   if (!parts.some(({ operation }) => operation === inner)) return parts;
-  const groups = new Map<Node, Node[]>();
-  for (const part of parts)
-    cached(groups, part.operation === inner ? present(part.operands[side]) : part, () => []).push(part);
+  const groups = Map.groupBy(parts, (part) => (part.operation === inner ? present(part.operands[side]) : part));
   if (groups.size === parts.length) return parts;
   return Array.from(groups, ([common, group]) => {
     if (group.length === 1) return present(group[0]);

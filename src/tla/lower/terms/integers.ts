@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import { compute } from "../../../typed/ir/arithmetic.js";
 import type { Arithmetic } from "../../../typed/ir/expressions.js";
@@ -144,7 +143,7 @@ export function firstOf(cases: readonly Guarded<Node>[]): Node {
 export function grouped<T>(cases: readonly Guarded<T>[]): readonly Guarded<T>[] {
   const guards = new Map<T, Node[]>();
   for (const { guard, value } of cases) {
-    cached(guards, value, () => []).push(guard);
+    guards.getOrInsert(value, []).push(guard);
   }
   return guards.size === cases.length ? cases : Array.from(guards, ([value, each]) => ({ guard: some(each), value }));
 }

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { TOO_LARGE, Unsupported } from "../../../engine/abi/unsupported.js";
 import type { Arithmetic } from "../../../typed/ir/expressions.js";
 
@@ -67,7 +66,10 @@ NEVER.negation = ALWAYS;
 const literals = new Map<number, Node>();
 
 export function literal(number: number): Node {
-  return cached(literals, number, () => new Node(undefined, -3 - literals.size, "literal", [], number + 0, number + 0));
+  return literals.getOrInsertComputed(
+    number,
+    () => new Node(undefined, -3 - literals.size, "literal", [], number + 0, number + 0),
+  );
 }
 
 export function isLiteral(node: Node): boolean {

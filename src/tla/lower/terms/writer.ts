@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import { TOO_LARGE, Unsupported } from "../../../engine/abi/unsupported.js";
@@ -149,7 +148,7 @@ interface Comparisons {
 const comparisons = new WeakMap<Node, Comparisons>();
 
 function comparisonsOf(test: Node): Comparisons {
-  return cached(comparisons, test, () => {
+  return comparisons.getOrInsertComputed(test, () => {
     const [plain, negated] = [rangesOf(test, false), rangesOf(test, true)];
     return negated.size < plain.size ? negated : plain;
   });

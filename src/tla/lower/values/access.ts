@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
 import {
   cardinality,
@@ -150,7 +149,7 @@ function constantTable(run: Run, f: Value): Table {
 const domains = new WeakMap<Table, Members>();
 
 export function keysOf(f: Table): Members {
-  return cached(domains, f, () => new Map(Array.from(f.entries, ([key, { guard }]) => [key, guard])));
+  return domains.getOrInsertComputed(f, () => new Map(Array.from(f.entries, ([key, { guard }]) => [key, guard])));
 }
 
 /** Returns the keys of sorted maps, sorted. */

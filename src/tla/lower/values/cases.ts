@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { FALSE, fromInteger, functionOf, sortedSetOf, TRUE, tupleOf, UNSET, type Value } from "../../values/index.js";
 import { ALWAYS, and, equals, firstOf, type Guarded, grouped, literal, NEVER, type Node, not } from "../terms/index.js";
 import { membersOf, numberOf, requireFew, storable } from "./access.js";
@@ -36,7 +35,7 @@ export function combinations<T>(run: Run, lists: readonly (readonly Guarded<T>[]
 /** The guards exclude each other. */
 export function casesOf(run: Run, value: Symbolic): Cases {
   if (value.form === "constant") return [{ guard: ALWAYS, value: value.value }];
-  return cached(known, value, () => possible(listCases(run, storable(run, value))));
+  return known.getOrInsertComputed(value, () => possible(listCases(run, storable(run, value))));
 }
 
 /** Estimates the length of `casesOf`, without listing them. */

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import {
   clashes,
   domainOf,
@@ -59,15 +58,15 @@ export class Clashes {
   }
 
   #groupsOf(members: Members): Map<Sort, Guarded<Value>[]> {
-    return cached(this.#groups, members, () => {
+    return this.#groups.getOrInsertComputed(members, () => {
       const groups = new Map<Sort, Guarded<Value>[]>();
-      for (const [value, guard] of members) cached(groups, this.#sortOf(value), () => []).push({ guard, value });
+      for (const [value, guard] of members) groups.getOrInsert(this.#sortOf(value), []).push({ guard, value });
       return groups;
     });
   }
 
   #sortOf(example: Value): Sort {
-    return cached(this.#byValue, example, () => {
+    return this.#byValue.getOrInsertComputed(example, () => {
       const { heap } = this;
       const kind = kindOf(heap, example);
       const inside = kind === "set" ? elementsOf(heap, example) : kind === "function" ? valuesOf(heap, example) : [];
@@ -76,12 +75,18 @@ export class Clashes {
       const domain = kind === "function" ? domainOf(heap, example) : "";
       // The header has the type of a model value.
       const key = `${heap.header(example)} ${domain} ${parts.map(({ id }) => id)}`;
-      return cached(this.#byKey, key, () => ({ id: this.#byKey.size, kind, example, parts, clashing: new Map() }));
+      return this.#byKey.getOrInsertComputed(key, () => ({
+        id: this.#byKey.size,
+        kind,
+        example,
+        parts,
+        clashing: new Map(),
+      }));
     });
   }
 
   #mayClash(a: Sort, b: Sort): boolean {
-    return cached(a.clashing, b, () => this.#compare(a, b));
+    return a.clashing.getOrInsertComputed(b, () => this.#compare(a, b));
   }
 
   #compare(a: Sort, b: Sort): boolean {

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { withoutError } from "../../evaluate/context.js";
 import { type Heap, kindOf, type Value } from "../../values/index.js";
 import {
@@ -46,7 +45,7 @@ export class Run {
   }
 
   constant(value: Value): Constant {
-    return cached(this.#constants, value, (): Constant => {
+    return this.#constants.getOrInsertComputed(value, (): Constant => {
       return { form: "constant", kind: kindOf(this.heap, value), value, members: undefined, table: undefined };
     });
   }

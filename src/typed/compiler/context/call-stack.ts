@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { hasStackRoom, limits } from "../../../base/limits.js";
 import type { Span } from "../../../base/source.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
@@ -98,7 +97,7 @@ export class CallStack {
       throw new Unsupported("a recursive definition with values of this size", span);
     if (!hasStackRoom(frames * native + RESERVED_BYTES))
       throw new Unsupported("a recursive definition of this size on this thread's stack", span);
-    const stack = cached(this.#stacks, cycle, () => ({ address: 0, frameBytes: 0 }));
+    const stack = this.#stacks.getOrInsert(cycle, { address: 0, frameBytes: 0 });
     if (frame.bytes > stack.frameBytes) {
       stack.frameBytes = frame.bytes;
       stack.address = this.#context.allocate(frames * frame.bytes);

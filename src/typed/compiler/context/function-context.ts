@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
@@ -168,7 +167,7 @@ export class FunctionContext {
 
   /** Binds a name with `isStored` to the value that `push` leaves on the stack. */
   store(binding: Binding, push: () => Type): void {
-    this.code.i32(cached(this.context.storedNames, binding.number, () => this.context.allocate(8)));
+    this.code.i32(this.context.storedNames.getOrInsertComputed(binding.number, () => this.context.allocate(8)));
     const type = push();
     this.code.memory(`${stackType(type)}.store`);
     this.typing.types.set(binding.number, type);

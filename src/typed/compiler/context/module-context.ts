@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { isForced } from "../../../base/shortcuts.js";
 import type { Span } from "../../../base/source.js";
@@ -183,7 +182,7 @@ export class ModuleContext {
 
   /** Returns the expressions that are evaluated once, for these counters. */
   onceFunctions(counters: FunctionContext["counters"]): Map<Expr, OnceFunction> {
-    return cached(this.#onceFunctions, counters, () => new Map());
+    return this.#onceFunctions.getOrInsertComputed(counters, () => new Map());
   }
 
   /** Address of one byte for each transition: see compiler/steps/branches.ts. */
@@ -200,18 +199,20 @@ export class ModuleContext {
 
   /** Returns the location of an error, a number for each span. */
   errorLocation({ start, end }: Span): number {
-    return cached(this.#errorLocations, `${start} ${end}`, () => this.#errorLocations.size);
+    return this.#errorLocations.getOrInsert(`${start} ${end}`, this.#errorLocations.size);
   }
 
   /** Returns the address of the images of small values, 8 bytes each. */
   storeImages(type: Type, values: readonly Value[]): number {
     const wordsOfValue = (value: Value): number[] => [...wordsOfImage(imageOf(value, type), 2)];
-    return cached(this.#images, type, () => this.storeWords(Uint32Array.from(values.flatMap(wordsOfValue))));
+    return this.#images.getOrInsertComputed(type, () =>
+      this.storeWords(Uint32Array.from(values.flatMap(wordsOfValue))),
+    );
   }
 
   /** Returns the address of a table from images to ranks (32 bits). `values` are in canonical order. */
   storeRanks(type: Type, values: readonly Value[]): number {
-    return cached(this.#ranks, type, () => {
+    return this.#ranks.getOrInsertComputed(type, () => {
       const words = new Uint32Array(values.length);
       for (const [rank, value] of values.entries()) words[Number(imageOf(value, type))] = rank;
       return this.storeWords(words);
@@ -292,7 +293,7 @@ class Heap {
   }
 
   region(name: string, bytes: number): number {
-    return cached(this.#regions, name, () => this.#context.allocate(bytes));
+    return this.#regions.getOrInsertComputed(name, () => this.#context.allocate(bytes));
   }
 }
 

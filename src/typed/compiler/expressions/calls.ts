@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Expr, ExprNode, Type } from "../../ir/ir.js";
 import { sharedKey, summaryOf } from "../../values/evaluation-rules.js";
@@ -30,7 +29,9 @@ export function evaluateCall(expr: ExprNode<"call">, f: FunctionContext): Type {
   const values = expr.arguments.map((argument) => evaluateToLocal(argument, f));
   const types = values.map(({ type }) => type);
   const key = `${isOfMonitor ? "" : `${f.frame} ${f.next}`} ${expr.definition} ${JSON.stringify(types)}`;
-  const { defined, type, mayFail } = cached(context.definitionFunctions, key, () => outline(expr, types, f));
+  const { defined, type, mayFail } = context.definitionFunctions.getOrInsertComputed(key, () =>
+    outline(expr, types, f),
+  );
   for (const { local } of values) code.get(local);
   code.call(defined);
   const result = f.popToLocal(type);
@@ -78,7 +79,7 @@ export function evaluateOnce(expr: Expr, f: FunctionContext): Type {
   const { code, context } = f;
   const key = sharedKey(expr, context.model);
   const counters = summaryOf(key, context.model).hasSites ? f.counters : undefined;
-  const once = cached(context.onceFunctions(counters), key, () => writeOnceFunction(key, counters, f));
+  const once = context.onceFunctions(counters).getOrInsertComputed(key, () => writeOnceFunction(key, counters, f));
   code.getGlobal(once.state).i32(EVALUATED).op("i32.ne");
   code.if("none", () => {
     code.call(once.evaluate);

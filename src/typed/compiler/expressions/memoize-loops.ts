@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { isSwitchedOff } from "../../../base/shortcuts.js";
 import type { Local } from "../../../wasm/function-builder.js";
@@ -152,7 +151,7 @@ const knownInputs = new WeakMap<Expr, { readonly inputs: readonly Input[] | unde
 
 /** Returns the inputs that determine the value of an expression; undefined if it depends on more. */
 function inputsOf(expr: Expr, model: Model): readonly Input[] | undefined {
-  return cached(knownInputs, expr, () => ({ inputs: findInputs(expr, model) })).inputs;
+  return knownInputs.getOrInsertComputed(expr, () => ({ inputs: findInputs(expr, model) })).inputs;
 }
 
 function findInputs(expr: Expr, model: Model): readonly Input[] | undefined {

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { limits } from "../../../base/limits.js";
 import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
@@ -51,7 +50,7 @@ function defineRecursive(call: ExprNode<"recursiveCall">, cycle: Cycle, f: Funct
   const { isFlexible, hasSites } = summaryOf(body, context.model);
   const counters = hasSites ? f.counters : undefined;
   const key = `${call.definition} ${counters?.evaluated} ${isFlexible ? f.frame : ""}`;
-  const functions = cached(context.recursiveFunctions, cycle, () => new Map());
+  const functions = context.recursiveFunctions.getOrInsertComputed(cycle, () => new Map());
   const known = functions.get(key);
   if (known !== undefined) return known;
   const { parameters: types, result } = present(cycle.signatures.get(call.definition));

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { type Nodes, noNodes } from "../../../engine/abi/stored-layout.js";
 import { componentsOf, type Type } from "../../ir/ir.js";
@@ -71,7 +70,7 @@ const widths = new WeakMap<Type, number>();
 
 /** Returns the bits of a type's values. If there are more than 64, they are a multiple of 32. */
 export function widthOf(type: Type): number {
-  return cached(widths, type, (fresh) => {
+  return widths.getOrInsertComputed(type, (fresh) => {
     const small = smallWidth(fresh);
     return small <= MAX_SMALL ? small : wideWidth(fresh);
   });
@@ -96,7 +95,7 @@ export function nodeElementOf(type: Type): Type {
   if (type.kind === "set" || type.kind === "seq") return type.of;
   if (type.kind !== "function" || type.value.kind !== "option") throw new Error(`internal error: a ${type.kind} node`);
   const items = [type.key, type.value.of];
-  return cached(entryTypes, type, (): Type => ({ kind: "tuple", items }));
+  return entryTypes.getOrInsertComputed(type, (): Type => ({ kind: "tuple", items }));
 }
 
 /** Returns the elements in the node of an interned value. */

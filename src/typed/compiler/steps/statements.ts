@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { withSpan } from "../../../engine/abi/unsupported.js";
 import { FAILURE } from "../../../engine/branch-origin.js";
@@ -62,7 +61,7 @@ const choices = new WeakMap<Block, readonly number[]>();
 
 /** Returns for each statement how many statements with several branches there are from it on. */
 function choicesIn(block: Block, f: FunctionContext): readonly number[] {
-  return cached(choices, block, () => {
+  return choices.getOrInsertComputed(block, () => {
     let count = 0;
     return block.map((_, at) => (count += isBranching(present(block.at(-1 - at)), f) ? 1 : 0)).toReversed();
   });
@@ -74,7 +73,7 @@ const branching = new WeakMap<Statement, boolean>();
 function isBranching(statement: Statement, f: FunctionContext): boolean {
   if (mayBranch(statement, f.context.model.channels)) return true;
   const hasChoice = (block: Block): boolean => block.some((inner) => isBranching(inner, f));
-  return cached(branching, statement, () => blocksOf(statement).some(hasChoice));
+  return branching.getOrInsertComputed(statement, () => blocksOf(statement).some(hasChoice));
 }
 
 /** Continues with the code that is written next. */

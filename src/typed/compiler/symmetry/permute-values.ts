@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { ORDERS } from "../../../base/channel-order.js";
 import { present } from "../../../base/present.js";
 import { Unsupported } from "../../../engine/abi/unsupported.js";
@@ -307,7 +306,7 @@ export class ValuePermuter {
       throw new Unsupported("a large key type that contains symmetric values", undefined);
     }
     const create = () => ({ type, address: this.context.allocate(4 * sizeOf(type)) });
-    return cached(this.#tables, JSON.stringify(type), create).address;
+    return this.#tables.getOrInsertComputed(JSON.stringify(type), create).address;
   }
 }
 

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { DefinedFunction } from "../../../wasm/module-builder.js";
 import type { Type } from "../../ir/ir.js";
@@ -32,8 +31,8 @@ const RELOCATION_WORDS = 4;
 
 /** Stores each constant once for each type. */
 export function storeConstant(value: Value, type: Type, context: ModuleContext): StoredConstant {
-  const byType = cached(context.storedConstants, value, () => new Map<string, StoredConstant>());
-  return cached(byType, JSON.stringify(type), () => {
+  const byType = context.storedConstants.getOrInsertComputed(value, () => new Map<string, StoredConstant>());
+  return byType.getOrInsertComputed(JSON.stringify(type), () => {
     const { words, relocations } = new ConstantData(value, type);
     if (!hasInterned(type)) return { address: context.storeWords(Uint32Array.from(words)), relocations: undefined };
     const count = relocations.length / RELOCATION_WORDS;
@@ -96,9 +95,9 @@ class ConstantData {
 
   /** Adds the node of an interned value or a wide element, and a relocation for its number. */
   #refer(bit: number, value: Value, type: Type): void {
-    const extents = cached(this.#extents, type, () => new Map<Value, Extent>());
+    const extents = this.#extents.getOrInsertComputed(type, () => new Map<Value, Extent>());
     const add = (): Extent => (isInterned(type) ? this.#addElements(value, type) : this.#addImage(value, type));
-    const { start, length } = cached(extents, value, add);
+    const { start, length } = extents.getOrInsertComputed(value, add);
     if (length > 0) this.relocations.push(4 * start, length, 4 * Math.floor(bit / 32), bit % 32);
   }
 }

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { isInside } from "../../../base/source.js";
 import { briefText, datumText, keyText } from "../../../engine/datum-text.js";
@@ -204,8 +203,7 @@ function isBlank(value: Value): boolean {
 }
 
 function byVariable<Each extends Effect>(effects: Iterable<Each>): Iterable<Each[]> {
-  const groups = new Map<number, Each[]>();
-  for (const effect of effects) cached(groups, effect.use.slot, (): Each[] => []).push(effect);
+  const groups = Map.groupBy(effects, (effect) => effect.use.slot);
   return groups.values();
 }
 
@@ -252,7 +250,7 @@ const shortTexts = new WeakMap<object, { readonly text: string | undefined }>();
 /** Undefined for a long value. */
 function shortText(value: Value): string | undefined {
   if (value === null || typeof value !== "object") return datumText(value);
-  return cached(shortTexts, value, () => {
+  return shortTexts.getOrInsertComputed(value, () => {
     const text = briefText(toDatum(value), 10 * MAX_VALUE);
     return { text: text.length > MAX_VALUE ? undefined : text };
   }).text;

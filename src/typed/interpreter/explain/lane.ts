@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Datum } from "../../../engine/datum.js";
 import { datumText } from "../../../engine/datum-text.js";
@@ -38,7 +37,7 @@ const members = new WeakMap<Process, ReadonlySet<string>>();
 function membersOf(name: string, { program, values }: Frame): ReadonlySet<string> {
   const process = program.model.processes.find((each) => each.name === name);
   if (process === undefined) return new Set();
-  return cached(members, process, () => {
+  return members.getOrInsertComputed(process, () => {
     const labels = toDatum(present(values[process.pc]));
     const entries = typeof labels === "object" && labels !== null && "function" in labels ? labels.function : [];
     return new Set(entries.map(([member]) => datumText(member)));

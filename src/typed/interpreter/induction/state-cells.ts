@@ -1,5 +1,4 @@
 import { Set as ImmutableSet, List } from "immutable";
-import { cached } from "../../../base/cached.js";
 import { hasSortedMailboxes, ORDERS } from "../../../base/channel-order.js";
 import { present } from "../../../base/present.js";
 import { unlessThrown } from "../../../base/unless-thrown.js";
@@ -54,10 +53,10 @@ function cell(slot: number, key: Value | undefined, type: Type): InductionCell<V
   const size = sizeOf(type);
   if (type.kind !== "set") return { slot, key, size, valueAt: (index) => present(valuesOf(type)[index]) };
   // Compiled code needs only the masks, so a set is built on first use.
-  const masks = (): readonly number[] => cached(masksOfTypes, type, () => subsetMasks(sizeOf(type.of)));
+  const masks = (): readonly number[] => masksOfTypes.getOrInsertComputed(type, () => subsetMasks(sizeOf(type.of)));
   const sets = new Map<number, Value>();
   const build = (mask: number): Value => setOfSorted(valuesOf(type.of).filter((_, rank) => (mask >> rank) & 1));
-  return { slot, key, size, masks, valueAt: (index) => cached(sets, present(masks()[index]), build) };
+  return { slot, key, size, masks, valueAt: (index) => sets.getOrInsertComputed(present(masks()[index]), build) };
 }
 
 const masksOfTypes = new WeakMap<Type, readonly number[]>();

@@ -1,5 +1,4 @@
 import { Map as ImmutableMap, Set as ImmutableSet } from "immutable";
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { ExprNode, Type } from "../../ir/ir.js";
 import { functionOf, isSparse, MAX_SET_SIZE, sizeOf, valuesOf } from "../../values/domain.js";
@@ -116,5 +115,5 @@ const emptyFunctions = new WeakMap<Type, Table>();
 
 /** Returns the function on a type that is `none` for every key. */
 function emptyFunctionOn(keys: Type): Table {
-  return cached(emptyFunctions, keys, () => ImmutableMap(valuesOf(keys).map((key) => [key, null])));
+  return emptyFunctions.getOrInsertComputed(keys, () => ImmutableMap(valuesOf(keys).map((key) => [key, null])));
 }

@@ -1,5 +1,4 @@
 import { Set as ImmutableSet, List } from "immutable";
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { EvaluationFault, type Fault, resultOrFault } from "../../../engine/transition-system.js";
 import { isRecursive } from "../../ir/analysis/call-graph.js";
@@ -224,8 +223,8 @@ function evaluateOnce(expr: RarerExpr, frame: Frame): Value {
   const { program, siteCounters } = frame;
   const key = sharedKey(expr, program.model);
   const counters = frame.summaryOf(key).hasSites ? siteCounters : undefined;
-  const outcomes = cached(outcomesByOwner, counters ?? program, (): Outcomes => new Map());
-  const outcome = cached(outcomes, key, () => resultOrFault(() => ({ value: evaluateKind(expr, frame) })));
+  const outcomes = outcomesByOwner.getOrInsertComputed(counters ?? program, (): Outcomes => new Map());
+  const outcome = outcomes.getOrInsertComputed(key, () => resultOrFault(() => ({ value: evaluateKind(expr, frame) })));
   if (!("value" in outcome)) throw new EvaluationFault(outcome);
   return outcome.value;
 }

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Span } from "../../../base/source.js";
 import type { NamedValue } from "../../../engine/result.js";
@@ -316,8 +315,8 @@ export class Frame {
   /** Returns a piece of the spec's text on one line, without comments. */
   text(span: Span): string {
     const { source } = this.program.model;
-    const known = cached(texts, source, () => new WeakMap<Span, string>());
-    return cached(known, span, () =>
+    const known = texts.getOrInsertComputed(source, () => new WeakMap<Span, string>());
+    return known.getOrInsertComputed(span, () =>
       source
         .slice(span)
         .replace(/\/\/[^\n]*/g, "")

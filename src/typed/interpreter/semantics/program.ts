@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { Diagnostic } from "../../../base/diagnostic.js";
 import { present } from "../../../base/present.js";
 import { EvaluationFault, resultOrFault } from "../../../engine/transition-system.js";
@@ -46,7 +45,7 @@ const programs = new WeakMap<Model, Program>();
  */
 export function programOf(model: Model, knownConstants?: ReadonlyMap<string, Value>): Program {
   if (knownConstants !== undefined) return evaluateProgram(model, knownConstants);
-  return cached(programs, model, () => evaluateProgram(model, new Map()));
+  return programs.getOrInsertComputed(model, () => evaluateProgram(model, new Map()));
 }
 
 function evaluateProgram(model: Model, knownConstants: ReadonlyMap<string, Value>): Program {
@@ -71,8 +70,8 @@ const LITERAL_WORK = { node: 100, all: 10_000_000 };
 const literals = new WeakMap<Program, Map<Expr, { readonly value: Value | undefined }>>();
 
 function evaluateLiteral(expr: Expr, program: Program): Value | undefined {
-  const outcomes = cached(literals, program, () => new Map());
-  return cached(outcomes, expr, () => {
+  const outcomes = literals.getOrInsertComputed(program, () => new Map());
+  return outcomes.getOrInsertComputed(expr, () => {
     const work = Math.min(LITERAL_WORK.all, LITERAL_WORK.node * summaryOf(expr, program.model).nodes);
     // A copy of the program has no cached values, so the work does not depend on earlier evaluations.
     const frame = new Frame({ ...program });

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { limits } from "../../../base/limits.js";
 import { present } from "../../../base/present.js";
 import type { Call } from "../../ir/analysis/call-graph.js";
@@ -88,7 +87,7 @@ const heights = new WeakMap<Expr, number>();
 
 /** Returns the levels of an expression, with those of the definitions that it calls without recursion. */
 function heightOf(expr: Expr, model: Model): number {
-  return cached(heights, expr, () => {
+  return heights.getOrInsertComputed(expr, () => {
     const called = expr.kind === "call" ? [present(model.definitions[expr.definition]).body] : [];
     return 1 + [...childrenOf(expr), ...called].reduce((most, part) => Math.max(most, heightOf(part, model)), 0);
   });

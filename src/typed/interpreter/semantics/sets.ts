@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Call } from "../../ir/analysis/call-graph.js";
 import type { Binder, Expr, ExprNode, Type } from "../../ir/ir.js";
@@ -84,7 +83,7 @@ const domains = new WeakMap<Type, { readonly elements: Elements | undefined }>()
 
 /** Returns the values of a type; undefined if they cannot be enumerated. */
 export function valuesIn(type: Type): Elements | undefined {
-  return cached(domains, type, () => {
+  return domains.getOrInsertComputed(type, () => {
     if (!isEnumerable(type)) return { elements: undefined };
     if (!hasCollections(type) && sizeOf(type) <= MAX_SET_SIZE) return { elements: valuesOf(type) };
     return { elements: { size: sizeOf(type), each: () => countingCollections(eachValue(type)) } };

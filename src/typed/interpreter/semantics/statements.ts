@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { isInside } from "../../../base/source.js";
 import { FAILURE } from "../../../engine/branch-origin.js";
@@ -231,7 +230,9 @@ function runFor(
   visitor: BranchVisitor,
   continuation: Continuation,
 ): Progress {
-  const hasChoice = cached(choosingBlocks, body, () => statementsIn(body).some(({ kind }) => CHOOSING.has(kind)));
+  const hasChoice = choosingBlocks.getOrInsertComputed(body, () =>
+    statementsIn(body).some(({ kind }) => CHOOSING.has(kind)),
+  );
   const fromBinder = (at: number, frame: Frame, after: Continuation): Progress => {
     const binder = binders[at];
     if (binder === undefined) return runBlock(body, frame, visitor, after);

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import type { Expr } from "../../ir/ir.js";
 import { allParts } from "../../ir/visit.js";
 import { FunctionValue, Product, type Value } from "../../values/value.js";
@@ -97,7 +96,10 @@ export function evaluateLoop<E extends Expr, T>(
   if (program.evaluateCompiled === undefined || limit < Number.POSITIVE_INFINITY || frame.activation !== undefined)
     return interpret(expr, frame);
   // Compiled code records no witnesses, so each step that is described has an account of its own.
-  const spent = cached(spentByOwner, accesses === undefined ? program : environment, () => new Map<Expr, number>());
+  const spent = spentByOwner.getOrInsertComputed(
+    accesses === undefined ? program : environment,
+    () => new Map<Expr, number>(),
+  );
   const [before, start] = [spent.get(expr) ?? 0, work];
   if (before < COSTLY_WORK) {
     const value = withinWork(Math.max(CHEAP_WORK, COSTLY_WORK - before), () => interpret(expr, frame));

@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { AvoidedBranch } from "../../../engine/result.js";
 import type { Binder, Model, Stepper } from "../../ir/ir.js";
@@ -37,7 +36,9 @@ export function findAvoidedBranches(
         const next = new State(after.values, state);
         if (!mayBeFair[transition] || next.equals(state)) return true;
         for (const candidate of candidatesOn(after, present(sources[transition]).stepper)) {
-          cached(enabled, candidate.name, () => ({ ...candidate, states: new Set<State>() })).states.add(state);
+          enabled
+            .getOrInsertComputed(candidate.name, () => ({ ...candidate, states: new Set<State>() }))
+            .states.add(state);
           if (next.equals(loop[at + 1] ?? end)) taken.add(candidate.name);
         }
         return true;

@@ -1,5 +1,4 @@
 import { Map as ImmutableMap, List } from "immutable";
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { datumText } from "../../../engine/datum-text.js";
 import type { Permutation } from "../../../engine/permutations.js";
@@ -55,10 +54,12 @@ export class FairMessages implements FairLoss {
   }
 
   #numberOf(channel: string, values: readonly Value[]): number {
-    return cached(this.#numbers, List([channel, ...values]), () => {
-      const texts = values.map((value) => datumText(toDatum(value)));
-      const name = texts.length === 1 ? `${texts[0]} in ${channel}` : `${texts[1]} in ${channel}[${texts[0]}]`;
-      return this.messages.push({ channel, name, values }) - 1;
-    });
+    const key = List([channel, ...values]);
+    const known = this.#numbers.get(key);
+    if (known !== undefined) return known;
+    const texts = values.map((value) => datumText(toDatum(value)));
+    const name = texts.length === 1 ? `${texts[0]} in ${channel}` : `${texts[1]} in ${channel}[${texts[0]}]`;
+    this.#numbers.set(key, this.messages.length);
+    return this.messages.push({ channel, name, values }) - 1;
   }
 }

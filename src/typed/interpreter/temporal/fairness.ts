@@ -1,5 +1,4 @@
 import { Map as ImmutableMap, List } from "immutable";
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { AssumedFairness } from "../../../engine/assumed.js";
 import { datumText } from "../../../engine/datum-text.js";
@@ -111,14 +110,18 @@ export class Actors implements Fairness {
   actor(stepper: Stepper, values: readonly Value[]): number {
     if (stepper.kind === "lose" || !this.mayBeFair(stepper)) return NO_ACTOR;
     const key = List([stepper.kind, this.#stepperOf(stepper)[0], ...values]);
-    return cached(this.#actors, key, () => this.#addActor(stepper, values));
+    const known = this.#actors.get(key);
+    if (known !== undefined) return known;
+    const actor = this.#addActor(stepper, values);
+    this.#actors.set(key, actor);
+    return actor;
   }
 
   /** Returns the actor of a branch with this trail. It has the same groups as `actor`, under the same conditions. */
   withTransfers(actor: number, trail: readonly StepEvent[]): number {
     const transfers = this.loss?.transfersIn(trail);
     if (transfers === undefined) return actor;
-    return cached(this.#transferring, `${actor} ${transfers.lost} ${transfers.received}`, () => {
+    return this.#transferring.getOrInsertComputed(`${actor} ${transfers.lost} ${transfers.received}`, () => {
       const added = this.#newActor(this.groupsOf(actor), transfers);
       const variants = this.#variants.get(actor);
       if (variants) this.#variants.set(added, { ...variants, byGroups: new Map([[variants.always.join(), added]]) });
@@ -137,7 +140,9 @@ export class Actors implements Fairness {
     const { always, conditional, change, byGroups } = variants;
     const counted = conditional.filter(({ condition }) => condition !== undefined && isTrue(condition));
     const groups = change === undefined || isTrue(change) ? [...always, ...counted.map(({ group }) => group)] : [];
-    const variant = cached(byGroups, groups.join(), () => this.#newActor(groups, this.loss?.transfersOf(actor)));
+    const variant = byGroups.getOrInsertComputed(groups.join(), () =>
+      this.#newActor(groups, this.loss?.transfersOf(actor)),
+    );
     this.#variants.set(variant, variants);
     return variant;
   }
@@ -159,8 +164,8 @@ export class Actors implements Fairness {
   }
 
   #leave(actor: number, group: number): number {
-    const known = cached(this.#without, actor, () => new Map<number, number>());
-    return cached(known, group, () => {
+    const known = this.#without.getOrInsertComputed(actor, () => new Map<number, number>());
+    return known.getOrInsertComputed(group, () => {
       const others = this.groupsOf(actor).filter((each) => each !== group);
       return this.#newActor(others, this.loss?.transfersOf(actor));
     });

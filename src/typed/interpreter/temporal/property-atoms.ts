@@ -1,5 +1,4 @@
 import { Map as ImmutableMap, List } from "immutable";
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Permutation } from "../../../engine/permutations.js";
 import { resultOrFault, type Truth } from "../../../engine/transition-system.js";
@@ -20,7 +19,7 @@ const shapes = new WeakMap<Expr, { readonly shape: string; readonly free: readon
 
 /** Expressions with equal meanings have equal values in every state. Equal texts need not: see primed-parameters.ts. */
 export function meaningOf(expr: Expr, frame: Frame): Meaning {
-  const { shape, free } = cached(shapes, expr, () => ({ shape: shapeOf(expr), free: freeNamesIn(expr) }));
+  const { shape, free } = shapes.getOrInsertComputed(expr, () => ({ shape: shapeOf(expr), free: freeNamesIn(expr) }));
   return List([shape, ...free.map((binding) => frame.lookUp(binding))]);
 }
 
@@ -28,7 +27,7 @@ export function shapeOf(expr: Expr): string {
   const names = new Map<number, number>();
   return JSON.stringify(expr, (key, part) => {
     if (key === "span" || key === "site") return undefined;
-    return key === "binding" || key === "accumulator" ? cached(names, part.number, () => names.size) : part;
+    return key === "binding" || key === "accumulator" ? names.getOrInsert(part.number, names.size) : part;
   });
 }
 
@@ -45,10 +44,11 @@ export class Atoms {
 
   add(atom: ExprAtom, meaning: Meaning): number {
     const key = List([atom.is, atom.has, ...meaning]);
-    return cached(this.#numbers, key, () => {
-      this.#keys.push(key);
-      return this.all.push(atom) - 1;
-    });
+    const known = this.#numbers.get(key);
+    if (known !== undefined) return known;
+    this.#numbers.set(key, this.all.length);
+    this.#keys.push(key);
+    return this.all.push(atom) - 1;
   }
 
   permute(atom: number, by: Permutation): number | undefined {

@@ -1,5 +1,4 @@
 import { Map as ImmutableMap } from "immutable";
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import { unlessThrown } from "../../../base/unless-thrown.js";
 import { type Formula, Formulas } from "../../../engine/ltl.js";
@@ -266,8 +265,10 @@ class PropertyTranslator {
     if (!isLiteral || this.#frame.summaryOf(subject).isStep) return isEqual;
     const formulas = this.#formulas;
     const value = literal.kind === "literal" ? literal.value : literal.variant;
-    const byValue = cached(this.#equalities, meaningOf(subject, this.#frame), () => new Map<unknown, Formula>());
-    const own = cached(byValue, value, () => isEqual);
+    const meaning = meaningOf(subject, this.#frame);
+    const byValue = this.#equalities.get(meaning) ?? new Map<unknown, Formula>();
+    this.#equalities.set(meaning, byValue);
+    const own = byValue.getOrInsert(value, isEqual);
     // With the exclusions of the earlier atoms too, each literal would double the formula.
     const earlier = [...byValue.values()].slice(0, [...byValue.keys()].indexOf(value));
     return earlier.reduce((formula, other) => formulas.and(formula, formulas.not(other)), own);

@@ -115,7 +115,7 @@ export class AccessWalk<F = never> {
       const fact = call.kind === "call" ? this.#visitor.factOf?.(present(call.arguments[at]), facts) : undefined;
       if (fact === undefined) continue;
       passed.set(number, fact);
-      if (!this.#factNumbers.has(fact)) this.#factNumbers.set(fact, this.#factNumbers.size);
+      this.#factNumbers.getOrInsert(fact, this.#factNumbers.size);
       key += ` ${at}:${this.#factNumbers.get(fact)}`;
     }
     if (this.#visitedCalls.has(key)) return;

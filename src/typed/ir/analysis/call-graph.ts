@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { closureOf } from "../../../base/closure.js";
 import { cyclicComponents } from "../../../base/components.js";
 import type { Binding, Definition, Expr, ExprNode, Model } from "../ir.js";
@@ -32,7 +31,7 @@ export interface CallGraph {
 const graphs = new WeakMap<readonly Definition[], CallGraph>();
 
 export function callGraphOf({ definitions }: Pick<Model, "definitions">): CallGraph {
-  return cached(graphs, definitions, buildCallGraph);
+  return graphs.getOrInsertComputed(definitions, buildCallGraph);
 }
 
 export function isRecursive(definition: number, model: Pick<Model, "definitions">): boolean {

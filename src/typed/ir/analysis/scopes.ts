@@ -1,4 +1,3 @@
-import { cached } from "../../../base/cached.js";
 import { present } from "../../../base/present.js";
 import type { Block, Expr, Model, Process, Statement, Variable } from "../ir.js";
 import { blocksOf, statementsIn } from "../visit.js";
@@ -39,7 +38,7 @@ const knownFacts = new WeakMap<Model, readonly ScopeFact[]>();
 
 /** Each fact is true initially, and every step preserves it. */
 export function scopeFactsOf(model: Model): readonly ScopeFact[] {
-  return cached(knownFacts, model, () => proposeFacts(model).filter((fact) => isInductive(fact, model)));
+  return knownFacts.getOrInsertComputed(model, () => proposeFacts(model).filter((fact) => isInductive(fact, model)));
 }
 
 function proposeFacts(model: Model): readonly ScopeFact[] {

@@ -1,5 +1,4 @@
 import { expect } from "vitest";
-import { cached } from "../../../../src/base/cached.js";
 import { checkClaims } from "../../../../src/check/check-claims.js";
 import type { StampVariant } from "../../../../src/engine/language.js";
 import type { Outline } from "../../../../src/engine/outline.js";
@@ -50,7 +49,7 @@ async function compareVerdicts(variant: StampVariant, maxStates: number, searche
   const claims = variant.real.claims.filter((_, at) => variant.claims.includes(at)).map(({ name }) => name);
   const options = { claims, continue: true, isVariant: true, maxStates };
   const key = `${claims} ${variant.real.constraints.map(({ name }) => name)}`;
-  const real = await cached(searches, key, () => checkClaims(variant.real, options));
+  const real = await searches.getOrInsertComputed(key, () => checkClaims(variant.real, options));
   const hasEnded = real.exact && real.faults.length === 0;
   if (hasEnded) expect(variant.proveEndless(), "a finite spec is called endless").toBeUndefined();
   if (hasEnded) expect(variant.channels, "a channel of a finite spec fills").toEqual([]);

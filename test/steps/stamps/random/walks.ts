@@ -1,4 +1,3 @@
-import { cached } from "../../../../src/base/cached.js";
 import { present } from "../../../../src/base/present.js";
 import type { Truth } from "../../../../src/engine/transition-system.js";
 import { type InterpretedEngine, interpret } from "../../../../src/steps/engine.js";
@@ -93,7 +92,7 @@ export class Graph {
 
   #nodeOf(state: State): Node {
     const values = this.engine.values(state);
-    return cached(this.#nodes, JSON.stringify(values), () => {
+    return this.#nodes.getOrInsertComputed(JSON.stringify(values), () => {
       const parts = split(values, this.real, this.leeway);
       const numbers = [0, ...[parts.kept, parts.merged, parts.ignored].flatMap(numbersIn)];
       const written = JSON.stringify(values.slice(0, this.real.variables.length));
@@ -135,7 +134,9 @@ export function randomWalk(graph: Graph, random: Random, length: number): readon
   const weights = new Map<string, number>();
   return walk(graph, length, (steps, at) => {
     if (at % 8 === 0) weights.clear();
-    const ranks = steps.map(({ transition }) => (1 + random(99)) * cached(weights, transition, () => 3 ** random(4)));
+    const ranks = steps.map(
+      ({ transition }) => (1 + random(99)) * weights.getOrInsertComputed(transition, () => 3 ** random(4)),
+    );
     return steps[ranks.indexOf(Math.max(...ranks))];
   });
 }

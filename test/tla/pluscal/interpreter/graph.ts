@@ -1,4 +1,3 @@
-import { cached } from "../../../../src/base/cached.js";
 import { present } from "../../../../src/base/present.js";
 import type { Process } from "./tree.js";
 
@@ -19,7 +18,10 @@ export function explore<S>(
 ): Node<S>[] | undefined {
   const nodes = new Map<string, Node<S>>();
   const nodeOf = (state: S, isInitial: boolean) =>
-    cached(nodes, JSON.stringify(state), (): Node<S> => ({ state, isInitial, steps: [], error: undefined }));
+    nodes.getOrInsertComputed(
+      JSON.stringify(state),
+      (): Node<S> => ({ state, isInitial, steps: [], error: undefined }),
+    );
   for (const state of initial) nodeOf(state, true);
   for (const node of nodes.values()) {
     if (nodes.size > limit) return undefined;
@@ -38,10 +40,7 @@ export function bisimulationClasses<S>(views: ReadonlyMap<Node<S>, string>): Map
     const refined = new Map<Node<S>, number>();
     for (const [node, view] of views) {
       const targets = node.steps.map((nodes) => [...new Set(nodes.map((next) => classes.get(next)))].sort());
-      refined.set(
-        node,
-        cached(numbers, view + JSON.stringify(targets), () => numbers.size),
-      );
+      refined.set(node, numbers.getOrInsert(view + JSON.stringify(targets), numbers.size));
     }
     if (numbers.size === count) return refined;
     [classes, count] = [refined, numbers.size];

@@ -1,4 +1,3 @@
-import { cached } from "../../../../base/cached.js";
 import { isStackOverflow } from "../../../../base/limits.js";
 import { present } from "../../../../base/present.js";
 import { EvaluationFault, type Fault } from "../../../../engine/transition-system.js";
@@ -44,8 +43,7 @@ export function createCopier(): Copier {
     const copy = (node: unknown): unknown => {
       const isPlain = Array.isArray(node) || (node instanceof Object && node.constructor === Object);
       if (!isPlain) return node;
-      return cached(
-        copies,
+      return copies.getOrInsertComputed(
         node,
         () => fresh[fresh.push(Object.assign(Array.isArray(node) ? [] : {}, node as never)) - 1],
       );
@@ -173,7 +171,7 @@ export class Meanings {
 
   #scopeOf(path: Path | undefined): Scope {
     if (path === undefined) return this.#root;
-    return cached(this.#scopes, path, () => {
+    return this.#scopes.getOrInsertComputed(path, () => {
       if ("name" in path)
         return this.#scopeOf(path.before).with([[this.copy(path.name), this.#cellFor(path.name.name, path.value)]]);
       const term = this.#termOf({ expr: path.entered, path: path.before });

@@ -1,4 +1,3 @@
-import { cached } from "../../../../base/cached.js";
 import { present } from "../../../../base/present.js";
 import { unlessThrown } from "../../../../base/unless-thrown.js";
 import { type Fault, resultOrFault } from "../../../../engine/transition-system.js";
@@ -69,8 +68,10 @@ export class Probes {
 
   /** All parts share the samples, so a probe runs once in each. */
   drawn(near: number | undefined, index: number): Sample {
-    const samples = cached(this.#drawn, near, () => new Map<number, Sample>());
-    return cached(samples, index, () => this.#newSample(near, near !== undefined && index % LONG_EVERY === 0));
+    const samples = this.#drawn.getOrInsertComputed(near, () => new Map<number, Sample>());
+    return samples.getOrInsertComputed(index, () =>
+      this.#newSample(near, near !== undefined && index % LONG_EVERY === 0),
+    );
   }
 
   /** Returns a sample from a random walk. Some expressions have a value only in such a state. */
@@ -95,7 +96,7 @@ export class Probes {
   }
 
   value(probe: ValueProbe, sample: Sample): Outcome {
-    return cached(sample.outcomes, probe, () => {
+    return sample.outcomes.getOrInsertComputed(probe, () => {
       const missing = this.#draw(probe.reads, sample);
       if (missing !== undefined) return missing;
       if (probe.text === undefined) return this.#read(present(probe.reads[0]), sample.values, probe.of);
@@ -192,8 +193,8 @@ export class Probes {
   }
 
   #imageOf(value: Value, form: Representation): tla.Value | Missing {
-    const known = cached(this.#images, form, () => new Map<Value, tla.Value | Missing>());
-    return cached(known, value, () => {
+    const known = this.#images.getOrInsertComputed(form, () => new Map<Value, tla.Value | Missing>());
+    return known.getOrInsertComputed(value, () => {
       try {
         return withinWork(MAX_NODES, () => tla.fromDatum(this.heap, this.forms.of(toDatum(value), form))) ?? "costly";
       } catch (error) {

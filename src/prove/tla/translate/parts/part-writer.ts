@@ -1,4 +1,3 @@
-import { cached } from "../../../../base/cached.js";
 import { present } from "../../../../base/present.js";
 import { cover, type Span } from "../../../../base/source.js";
 import type { Expr, Parameter } from "../../../../tla/core.js";
@@ -196,7 +195,7 @@ export class PartWriter {
 
   #placeOf(trail: Trail | undefined): Place {
     if (trail === undefined) return this.#root;
-    return cached(this.#places, trail, () => this.#moved(this.#placeOf(trail.before), trail.move));
+    return this.#places.getOrInsertComputed(trail, () => this.#moved(this.#placeOf(trail.before), trail.move));
   }
 
   #moved(place: Place, move: Move): Place {
@@ -211,7 +210,7 @@ export class PartWriter {
         // All uses of such a definition mean the same.
         if (isGlobal && expr.args.length === 0 && !isInInstance(place.path)) return { ...place, path: undefined };
         const path = { before: place.path, entered: expr };
-        return { ...place, path: cached(this.#paths, this.#keyOf([place.path, expr]), () => path) };
+        return { ...place, path: this.#paths.getOrInsert(this.#keyOf([place.path, expr]), path) };
       }
       case "bind": {
         const { name, scope } = move;
@@ -220,7 +219,7 @@ export class PartWriter {
         // The step of a fold over a set sees only one element.
         const { value, locals } = this.#operand(meant.chosen ? listed([meant.chosen]) : meant, place.locals);
         const path = { before: place.path, name, value };
-        return { ...place, locals, path: cached(this.#paths, this.#keyOf([place.path, name, value]), () => path) };
+        return { ...place, locals, path: this.#paths.getOrInsert(this.#keyOf([place.path, name, value]), path) };
       }
     }
   }
@@ -237,7 +236,7 @@ export class PartWriter {
   }
 
   #sameStates(states: States): States {
-    return cached(this.#states, this.#keyOf([...states.now, "'", ...states.next]), () => states);
+    return this.#states.getOrInsert(this.#keyOf([...states.now, "'", ...states.next]), states);
   }
 
   #operand(given: Value | undefined, outer: Locals): { value: ValueProbe | undefined; locals: Locals } {
@@ -249,7 +248,7 @@ export class PartWriter {
 
   #codeOf(value: Value): Code | undefined {
     const write = () => draft.recording.written.get(value)?.get(value.type) ?? attempt(() => codeOf(value));
-    const code = cached(this.#codes, value, write);
+    const code = this.#codes.getOrInsertComputed(value, write);
     return code instanceof Untranslatable ? undefined : code;
   }
 
@@ -259,7 +258,7 @@ export class PartWriter {
   }
 
   #keyOf(members: readonly unknown[]): string {
-    return members.map((each) => cached(this.#numbers, each, () => this.#numbers.size)).join();
+    return members.map((each) => this.#numbers.getOrInsert(each, this.#numbers.size)).join();
   }
 }
 

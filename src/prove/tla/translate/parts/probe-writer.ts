@@ -1,4 +1,3 @@
-import { cached } from "../../../../base/cached.js";
 import { named } from "../code.js";
 import { blankOf, representationOf, typed, writeType } from "../declarations.js";
 import { draft } from "../draft.js";
@@ -48,7 +47,7 @@ export class ProbeWriter {
       const type = draft.recording.localTypes.get(id);
       if (type === undefined || locals.has(id)) continue;
       const taken = [...locals].map((each) => this.#inputs.get(each));
-      const pool = cached(this.#pools, keyOf(type), () => []);
+      const pool = this.#pools.getOrInsert(keyOf(type), []);
       const free = this.#inputs.get(id) ?? pool.find((each) => !taken.includes(each));
       if (free === undefined) pool.push(this.addInput(id, type));
       else this.#inputs.set(id, free);
@@ -58,10 +57,13 @@ export class ProbeWriter {
   }
 
   value(code: Code, type: Type, outer: Locals): ValueProbe {
-    const known = cached(this.#ofCode, code, () => new Map<string, ValueProbe>());
-    return cached(known, keyOf(type), () => {
+    const known = this.#ofCode.getOrInsertComputed(code, () => new Map<string, ValueProbe>());
+    return known.getOrInsertComputed(keyOf(type), () => {
       const probe = this.#probeOf(code, type, this.withLocals(outer, code));
-      return cached(this.#values, `${probe.id} ${keyOf(type)}`, () => ({ ...probe, of: this.#formOf(type) }));
+      return this.#values.getOrInsertComputed(`${probe.id} ${keyOf(type)}`, () => ({
+        ...probe,
+        of: this.#formOf(type),
+      }));
     });
   }
 
@@ -82,14 +84,14 @@ export class ProbeWriter {
     const { text: printed } = printLines([line]);
     const [reads, numbers, inner] = [new Set<Input>(), new Set<number>(), new Map<string, string>()];
     const rename = (word: string): string => {
-      if (LOCAL.test(word) && !locals.has(word)) return cached(inner, word, () => `x_${inner.size}`);
+      if (LOCAL.test(word) && !locals.has(word)) return inner.getOrInsertComputed(word, () => `x_${inner.size}`);
       const input = this.#inputs.get(word);
       if (input !== undefined) reads.add(input);
       if (Number.isInteger(Number(word))) numbers.add(Number(word));
       return input?.id ?? word;
     };
     const block = printed.slice(printed.indexOf("{")).replace(/\n */g, " ").replace(WORD, rename);
-    return cached(this.probes, block, () => {
+    return this.probes.getOrInsertComputed(block, () => {
       if (this.#total + block.length > MAX_TOTAL) refuse("so many probes");
       const id = `P_n${this.lines.push(line)}`;
       this.#total += block.length;
@@ -98,6 +100,6 @@ export class ProbeWriter {
   }
 
   #formOf(type: Type): Representation {
-    return cached(this.#forms, keyOf(type), () => representationOf(type));
+    return this.#forms.getOrInsertComputed(keyOf(type), () => representationOf(type));
   }
 }

@@ -1,4 +1,3 @@
-import { cached } from "../../../../base/cached.js";
 import { isSwitchedOff } from "../../../../base/shortcuts.js";
 import { NODE_HEADER } from "../../../../engine/abi/heap-layout.js";
 import type { Local } from "../../../../wasm/function-builder.js";
@@ -175,7 +174,7 @@ const fieldAndNote = routine((f: Local, key: Local, table: Local) => {
 /** `record.name`. `key` is the value of that name. */
 export function fieldOf(record: Word, name: string, key: Word): Word {
   return later((context) => {
-    const table = cached(fieldTables(context), name, () => context.allocate(FIELD_TABLE_BYTES));
+    const table = fieldTables(context).getOrInsertComputed(name, () => context.allocate(FIELD_TABLE_BYTES));
     return named(record, (f) => {
       const noted = load(plus(f, load(entryOf(f), table + 4)), NODE_HEADER + 4);
       const search = fieldAndNote(f, key, table);

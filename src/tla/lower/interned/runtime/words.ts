@@ -1,4 +1,3 @@
-import { cached } from "../../../../base/cached.js";
 import { isSwitchedOff } from "../../../../base/shortcuts.js";
 import type { ModuleContext } from "../../../../typed/compiler/context/module-context.js";
 import type { Callee, Code, Local } from "../../../../wasm/function-builder.js";
@@ -195,7 +194,7 @@ export function some(from: Word, to: Word, test: (at: Local) => Word): Word {
 /** Returns a function that makes something once for each module. */
 export function onceInModule<T>(make: (context: ModuleContext) => T): (context: ModuleContext) => T {
   const made = new WeakMap<ModuleContext, T>();
-  return (context) => cached(made, context, () => make(context));
+  return (context) => made.getOrInsertComputed(context, () => make(context));
 }
 
 export interface Register {
