@@ -79,10 +79,15 @@ export class SwarmPaths {
     const isAlone = count < this.#kinds.length;
     const first = isAlone
       ? this.#drawBest(present(this.#kinds[count]), rateProbes)
-      : this.#draw(this.#draw(this.#kinds));
+      : this.#random.oneOf(this.#random.oneOf(this.#kinds));
     const length = isAlone ? 0 : 1 + this.#random.below(MAX_OTHERS);
-    const others = Array.from({ length }, () => this.#draw(this.#names));
-    return { first, others, chance: this.#draw([0.5, 1]), hasFewArguments: isAlone || this.#random.chance(0.5) };
+    const others = Array.from({ length }, () => this.#random.oneOf(this.#names));
+    return {
+      first,
+      others,
+      chance: this.#random.oneOf([0.5, 1]),
+      hasFewArguments: isAlone || this.#random.chance(0.5),
+    };
   }
 
   /** Returns the number of steps that it has tried. */
@@ -130,7 +135,7 @@ export class SwarmPaths {
   /** Draws an edge of an action. Prefers its call in `calls`. */
   #edgeOf(name: string, { edges }: Node, calls: ReadonlyMap<string, NamedCall>): Edge | undefined {
     const own = edges.filter((edge) => edge.call.name === name && this.isTaken(edge));
-    return own.find(({ call }) => call === calls.get(name)) ?? (own.length > 0 ? this.#draw(own) : undefined);
+    return own.find(({ call }) => call === calls.get(name)) ?? (own.length > 0 ? this.#random.oneOf(own) : undefined);
   }
 
   /** Returns a shortest path that ends with a goal, or none if no goal is near. */
@@ -140,7 +145,7 @@ export class SwarmPaths {
     for (const [{ edges }, way] of ways) {
       const taken = edges.filter(this.isTaken);
       const goals = taken.filter(isGoal);
-      if (goals.length > 0) return [...way, this.#draw(goals)];
+      if (goals.length > 0) return [...way, this.#random.oneOf(goals)];
       work += edges.length + way.length;
       if (work > MAX_SEARCH) break;
       for (const edge of taken) ways.getOrInsertComputed(edge.to, () => [...way, edge]);
@@ -151,11 +156,7 @@ export class SwarmPaths {
   #drawBest(edges: readonly Edge[], rate: (edge: Edge) => number): Edge {
     const rates = edges.map(rate);
     const best = rates.reduce((one, other) => Math.max(one, other));
-    return this.#draw(edges.filter((_, at) => rates[at] === best));
-  }
-
-  #draw<T>(items: readonly T[]): T {
-    return present(items[this.#random.below(items.length)]);
+    return this.#random.oneOf(edges.filter((_, at) => rates[at] === best));
   }
 }
 

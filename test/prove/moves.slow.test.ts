@@ -145,7 +145,7 @@ describe.each([
         expect.soft(canMove, names[at]).toBe(present(moves[at]).length > 0);
         // Neighbours in the list have similar steps.
         for (const other of [at, at - 1]) {
-          const after = moves[other]?.length ? random.oneOf(moves[other]) : state;
+          const after = moves[other]?.length ? random.random.oneOf(moves[other]) : state;
           const values = new Map([...known, ...present(system.assignmentOf(next, after.values))]);
           const isTaken = new Evaluator(values, INTEGERS).evaluate(term.isTaken);
           expect.soft(isTaken, `taken ${names[at]}`).toBe(isTrue(present(formulas[at]).isTaken, state, after));

@@ -51,7 +51,7 @@ export class FairRuns<S> {
     this.runs += 1;
     const found = this.#addTail(path, claims);
     // The groups of a step can depend on its state, so ever rarer samples correct the guesses.
-    if (this.#random.chance(2 / Math.sqrt(this.runs))) this.graph.learn(this.#choose(path));
+    if (this.#random.chance(2 / Math.sqrt(this.runs))) this.graph.learn(this.#random.oneOf(path));
     return found;
   }
 
@@ -75,7 +75,7 @@ export class FairRuns<S> {
         if (graph.size > MAX_KEPT) graph.clear();
         const [before, searched] = [graph.work, ground.work - ofGround];
         if (round === undefined || ofRandom <= 2 * searched) {
-          yield this.#walkFrom(graph.nodeOf(this.#choose(initial)));
+          yield this.#walkFrom(graph.nodeOf(this.#random.oneOf(initial)));
           ofRandom += ++graph.work - before;
         } else if (round.advance() !== undefined) round = undefined;
         else {
@@ -115,7 +115,7 @@ export class FairRuns<S> {
     const [graph, random] = [this.graph, this.#random];
     // Starvation needs steps without fairness inside its loop.
     const takesAnyStep = random.below(3) === 0;
-    const choose = random.below(2) === 0 ? this.#byChance() : this.#byHabit(this.#choose(claims));
+    const choose = random.below(2) === 0 ? this.#byChance() : this.#byHabit(this.#random.oneOf(claims));
     const end = Math.min(this.maxLength, path.length + this.#scale * LENGTH.tail);
     const visits = new Map<RunState<S>, number[]>();
     for (let repeats = 0; repeats < MAX_REPEATS;) {
@@ -145,9 +145,5 @@ export class FairRuns<S> {
     const choose = habitual(this.#random, actorOf);
     return (from, steps) =>
       choose(steps, ({ next }) => kept === undefined || truthOf(kept, next) === truthOf(kept, from));
-  }
-
-  #choose<Item>(items: readonly Item[]): Item {
-    return present(items[this.#random.below(items.length)]);
   }
 }

@@ -60,7 +60,6 @@ export class HangSearch {
     given: Outline,
     claims: readonly number[],
     readonly options: HangOptions,
-    more: readonly LoopSource<unknown>[] = [],
   ) {
     const language = languageOf(given);
     const model = language.evaluating?.apart(given) ?? given;
@@ -70,7 +69,7 @@ export class HangSearch {
     this.claims = claims.filter((claim) => judge.mayJudge(claim));
     this.runs = new CompiledLoops(judge, this.claims, options);
     this.rising = new RisingLoops(judge, () => this.claims, options);
-    this.#entries = [...this.#listSources(), ...more].map((source) => ({ source, work: 0, isIdle: false }));
+    this.#entries = this.#listSources().map((source) => ({ source, work: 0, isIdle: false }));
   }
 
   #listSources(): readonly LoopSource<unknown>[] {

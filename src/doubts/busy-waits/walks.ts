@@ -1,4 +1,3 @@
-import { present } from "../../base/present.js";
 import { traceOf } from "../../check/outcome/trace.js";
 import type { Engine } from "../../engine/engine.js";
 import type { Counts, Trace } from "../../engine/result.js";
@@ -25,7 +24,6 @@ export function walkToBusyWait<S>(engine: Engine<S>, { steps, depth }: Counts): 
   const { system } = engine;
   const semantics = engine.temporal();
   const random = new Random(1);
-  const draw = (states: readonly PathState<S>[]): PathState<S> => present(states[random.below(states.length)]);
   const initial: PathState<S>[] = [];
   system.initial({
     state: (state) => initial.push({ state, branch: initial.length }) < MAX_INITIAL_STATES,
@@ -45,12 +43,12 @@ export function walkToBusyWait<S>(engine: Engine<S>, { steps, depth }: Counts): 
     return isInConstraints(state, system) && semantics.holdsIn(0, state) === false;
   };
   while (left > 0 && examined < MAX_EXAMINED_STATES && initial.length > 0) {
-    let last = draw(initial);
+    let last = random.oneOf(initial);
     const path = [last];
     while (left > 0 && path.length <= DEPTHS * depth) {
       const moves = movesOf(last.state);
       if (moves.length === 0) break;
-      last = draw(moves);
+      last = random.oneOf(moves);
       const { state } = last;
       // A trace needs no cycle.
       const earlier = path.findIndex((each) => system.equals(each.state, state));

@@ -96,7 +96,8 @@ class Comparer {
   #queries = 0;
   readonly #whole: Runner;
   readonly #narrowed: Runner;
-  readonly #random: RandomStates;
+  readonly #random = new Random(1);
+  readonly #states: RandomStates;
   readonly #thresholds: readonly number[];
   readonly #constants: readonly (readonly [Variable, number])[];
   readonly #fresh: readonly [now: FreshState, next: FreshState];
@@ -118,7 +119,7 @@ class Comparer {
     const overflows = boundedOverflowsOf(system.model);
     this.#whole = new Runner(model, undefined, overflows);
     this.#narrowed = new Runner(model, this.#thresholds, overflows);
-    this.#random = new RandomStates(this.#whole.model, system.room, new Random(1));
+    this.#states = new RandomStates(this.#whole.model, system.room, this.#random);
     this.#constants = [...system.constants].map(([name, variable]) => {
       const index = model.constants.findIndex((constant) => constant.name === name);
       return [variable, asInteger(present(programOf(model).constants[index]))];
@@ -144,13 +145,12 @@ class Comparer {
   /** Compares in the states of a random walk, and after each in a random variation of it. */
   run(): void {
     const starts = this.#compareInitialStates();
-    const random = this.#random;
     let reached = starts;
     for (let round = 0; starts.length > 0 && 2 * round < MAX_STATES; round++) {
       if (this.#work > MAX_WORK && this.states >= MIN_STATES) return;
-      const state = random.oneOf(reached.length > 0 ? reached : starts);
+      const state = this.#random.oneOf(reached.length > 0 ? reached : starts);
       reached = this.#compareIn(state).filter((next) => !next.equals(state));
-      this.#compareIn(random.vary(state, 1 + (round % 3)));
+      this.#compareIn(this.#states.vary(state, 1 + (round % 3)));
     }
   }
 
@@ -206,7 +206,7 @@ class Comparer {
     const state = present(ofState.states[0]);
     const samples: (Sample | undefined)[] = kind === "step invariant" ? [] : [ofState];
     if (kind !== "invariant" && kind !== "inductive invariant") {
-      for (const next of [this.#random.oneOf([state, ...successors]), this.#random.vary(state, 3)])
+      for (const next of [this.#random.oneOf([state, ...successors]), this.#states.vary(state, 3)])
         samples.push(this.#sample([state, next], []));
     }
     for (const sample of samples.filter((each) => each !== undefined)) {

@@ -39,10 +39,6 @@ export class RandomStates {
     this.#thresholds = withNeighbours([0, ...thresholdsOf(model), ...numbers]);
   }
 
-  oneOf<Item>(items: readonly Item[]): Item {
-    return present(items[this.random.below(items.length)]);
-  }
-
   /** Replaces each variable of a state with a probability of 1 in `odds`. */
   vary({ values }: State, odds: number): State {
     const varied = values.map((old, slot) => (this.random.below(odds) === 0 ? this.#variable(slot, old) : old));
@@ -93,14 +89,14 @@ export class RandomStates {
   }
 
   #elements(type: Type, max = this.room >= BAGS ? DEFAULT_ROOM : this.room): Value[] {
-    const length = sizeOf(type) === 0 ? 0 : this.oneOf([max, Math.min(1, max), this.random.below(max + 1)]);
+    const length = sizeOf(type) === 0 ? 0 : this.random.oneOf([max, Math.min(1, max), this.random.below(max + 1)]);
     return Array.from({ length }, () => this.value(type));
   }
 
   value(type: Type): Value {
     switch (type.kind) {
       case "bool":
-        return this.oneOf([false, true]);
+        return this.random.oneOf([false, true]);
       case "int":
         return this.#integer(-Infinity, Infinity);
       case "range":
@@ -122,7 +118,9 @@ export class RandomStates {
       }
       default: {
         const variants = type.kind === "variants" ? [...type.variants.keys()] : [0];
-        const variant = this.oneOf(variants.filter((each) => itemTypes(type, each).every((of) => sizeOf(of) !== 0)));
+        const variant = this.random.oneOf(
+          variants.filter((each) => itemTypes(type, each).every((of) => sizeOf(of) !== 0)),
+        );
         const items = itemTypes(type, variant).map((of) => this.value(of));
         return product(type, variant, items);
       }
@@ -131,7 +129,7 @@ export class RandomStates {
 
   #integer(low: number, high: number): number {
     const small = Math.max(low, Math.min(high - 4, -1)) + this.random.below(Math.min(high - low + 1, 5));
-    const wanted = this.oneOf([small, small, low, high, this.oneOf(this.#thresholds)]);
+    const wanted = this.random.oneOf([small, small, low, high, this.random.oneOf(this.#thresholds)]);
     return low <= wanted && wanted <= high && Math.abs(wanted) < 2 ** 52 ? wanted : small;
   }
 }

@@ -1,4 +1,3 @@
-import { present } from "../../base/present.js";
 import { race } from "../../search/walk/policies.js";
 import { Random } from "../../search/walk/random-walk.js";
 import { eachNumber } from "../concrete/large-numbers.js";
@@ -71,7 +70,7 @@ function biasedSteps(explorer: Explorer, random: Random): Step {
   const fraction = (): number => (random.below(2 ** 30) + 0.5) / 2 ** 30;
   const biasOf = (actor: Actor) => ({
     actor,
-    weight: present(WEIGHTS[random.below(WEIGHTS.length)]),
+    weight: random.oneOf(WEIGHTS),
     /** The position of the branch that the actor always takes, if it has one. */
     habit: [undefined, undefined, 0, 0.999, fraction()][random.below(5)],
   });

@@ -114,16 +114,14 @@ export class Relations {
       // Clauses say this more plainly.
       if (sum.every(([, { role, cost }]) => role === "total" && cost > 0.1)) return [];
       const value = this.#greatest(sum, rows.slice(0, 1));
-      return [this.#compared(sum, value, "==", cost + 0.05 * sum.length)];
+      return [this.#compared(sum, value, cost + 0.05 * sum.length)];
     });
   }
 
-  /** Returns `sum relation value`, with the name of a related constant that has this value. */
-  #compared(sum: readonly Summand[], value: number, relation: "==" | ">", cost: number): Atom {
+  /** Returns `sum == value`, with the name of a related constant that has this value. */
+  #compared(sum: readonly Summand[], value: number, cost: number): Atom {
     const name = this.#nameOf(Math.abs(value), sum);
-    return name
-      ? linearAtom([...sum, [-Math.sign(value), name]], 0, relation, cost)
-      : linearAtom(sum, -value, relation, cost);
+    return name ? linearAtom([...sum, [-Math.sign(value), name]], 0, "==", cost) : linearAtom(sum, -value, "==", cost);
   }
 
   #nameOf(value: number, sum: readonly Summand[]): Term | undefined {

@@ -29,7 +29,7 @@ const prompt: Network = () => false;
 
 /** No value is best for every bug, so each run draws its own. */
 function drawStyle(random: Random) {
-  const oneOf = <T>(...values: T[]): T => present(values[random.below(values.length)]);
+  const oneOf = <T>(...values: T[]): T => random.oneOf(values);
   return {
     network: oneOf(slow, verySlow, deafActors, twoSides, cutLinks, cutLinks),
     /** The probability of an event although a message is due. */
@@ -134,7 +134,7 @@ export class CalmRun {
     const next = this.#random.chance(this.#style.continuing) ? this.#list(isEvent).filter(isNext) : [];
     if (next.length === 0) this.#chain = [];
     else {
-      this.#chosen = present(next[this.#random.below(next.length)]);
+      this.#chosen = this.#random.oneOf(next);
       this.#chain.push(this.#walker.originOf(this.#chosen).transition);
     }
     return next.length > 0;
@@ -161,7 +161,7 @@ export class CalmRun {
       this.#senders.getOrInsert(message, this.#lastActor);
     }
     while (due.length > 0) {
-      const branch = present(due[random.below(due.length)]);
+      const branch = random.oneOf(due);
       const { transfer, actor } = this.#walker.originOf(branch);
       const message = messageOfTransfer(transfer);
       if (!isDelayed(present(this.#senders.get(message)), actor, this.#isDown, random)) {

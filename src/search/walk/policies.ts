@@ -119,7 +119,7 @@ export function omitting(random: Random): Policy<Branches> {
       if (!transitions.getOrInsertComputed(transition, draw) && !actors.getOrInsertComputed(actor, draw))
         kept.push(branch);
     }
-    return kept.length === 0 ? random.below(count) : present(kept[random.below(kept.length)]);
+    return kept.length === 0 ? random.below(count) : random.oneOf(kept);
   };
 }
 

@@ -1,4 +1,5 @@
 import { meter } from "../../base/meter.js";
+import { present } from "../../base/present.js";
 import type { BranchOrigin } from "../../engine/branch-origin.js";
 import { ALL_ACTIONS, ANY_ACTION, type Draws, keyAt, MAX_LISTED } from "../../engine/draws.js";
 import { ActionCounts } from "../../engine/search-counters.js";
@@ -317,6 +318,11 @@ export class Random {
 
   chance(probability: number): boolean {
     return this.below(2 ** 30) < probability * 2 ** 30;
+  }
+
+  /** There has to be an item. */
+  oneOf<Item>(items: readonly Item[]): Item {
+    return present(items[this.below(items.length)]);
   }
 
   /** Returns 0..length-1 in random order: the inside-out shuffle of Fisher and Yates. */

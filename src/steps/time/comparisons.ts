@@ -1,4 +1,5 @@
 import { present } from "../../base/present.js";
+import { unlessThrown } from "../../base/unless-thrown.js";
 import { resultOrFault } from "../../engine/transition-system.js";
 import { forEachChoice } from "../../typed/interpreter/semantics/binders.js";
 import { bindLet, holds } from "../../typed/interpreter/semantics/expressions.js";
@@ -43,9 +44,5 @@ export function evaluateComparisons({ values }: State, model: Model): readonly b
 }
 
 function attempt(evaluate: () => unknown): undefined {
-  try {
-    resultOrFault(evaluate);
-  } catch (error) {
-    if (!(error instanceof UnboundName)) throw error;
-  }
+  unlessThrown([UnboundName], () => resultOrFault(evaluate));
 }

@@ -45,7 +45,7 @@ export class Samples {
       const { size } = this.#seen;
       this.#visit(this.#nextReachable());
       const steps = this.#visit(this.#changed(1));
-      if (steps.length > 0) this.#visit(this.#states.oneOf(steps));
+      if (steps.length > 0) this.#visit(this.random.oneOf(steps));
       this.#visit(this.#changed(round % 4 === 0 ? 3 * this.comparer.model.variables.length : 2));
       idle = this.#seen.size > size ? 0 : idle + 1;
     }
@@ -53,7 +53,7 @@ export class Samples {
 
   #nextReachable(): Sample | undefined {
     while (this.#frontier.size > 0) {
-      const [kind, samples] = this.#states.oneOf([...this.#frontier]);
+      const [kind, samples] = this.random.oneOf([...this.#frontier]);
       const [sample] = samples.splice(this.random.below(2) === 0 ? -1 : this.random.below(samples.length), 1);
       if (samples.length === 0) this.#frontier.delete(kind);
       if (sample && !this.#seen.has(keyOf(sample))) return sample;
@@ -72,18 +72,19 @@ export class Samples {
     for (const kind of new Set(["", ...steps.map(kindOf)])) this.#parents.getOrInsert(holds + kind, []).push(sample);
     if (sample.isReachable) for (const step of steps) this.#frontier.getOrInsert(kindOf(step), []).push(step);
     if (comparer.translation.claims.some(({ kind }) => kind === "step invariant"))
-      for (const after of [this.#states.oneOf([sample, ...steps]), this.#changed(1, sample) ?? sample])
+      for (const after of [this.random.oneOf([sample, ...steps]), this.#changed(1, sample) ?? sample])
         comparer.compareClaims(sample, after);
     return steps;
   }
 
   #changed(changes: number, from?: Sample): Sample | undefined {
     const { model, start } = this.comparer;
-    const states = this.#states;
+    const _states = this.#states;
     const slots = [...model.variables.keys()].filter((slot) => !model.proof?.sets?.slots.includes(slot));
-    let sample = from ?? (this.#parents.size > 0 ? states.oneOf(states.oneOf([...this.#parents.values()])) : undefined);
+    let sample =
+      from ?? (this.#parents.size > 0 ? this.random.oneOf(this.random.oneOf([...this.#parents.values()])) : undefined);
     for (let draws = 0, left = changes; left > 0 && slots.length > 0 && draws < changes + MAX_DRAWS; draws++) {
-      const slot = states.oneOf(slots);
+      const slot = this.random.oneOf(slots);
       const values = sample?.state.values ?? start.values.map((old, at) => (slots.includes(at) ? this.#draw(at) : old));
       const state = new State(values.with(slot, this.#mixed(values[slot] ?? null, this.#draw(slot))));
       const image = sample?.state.equals(state) ? "same" : this.comparer.imageOf(state);
@@ -102,11 +103,11 @@ export class Samples {
   #mixed(old: Value, drawn: Value): Value {
     if (this.random.below(8) === 0 || old instanceof SparseMap) return drawn;
     if (old instanceof FunctionValue && drawn instanceof FunctionValue && old.entries.size > 0) {
-      const [key, item] = this.#states.oneOf([...old.entries]);
+      const [key, item] = this.random.oneOf([...old.entries]);
       return new FunctionValue(old.entries.set(key, this.#mixed(item, drawn.entries.get(key) ?? null)));
     }
     if (!ImmutableSet.isSet(old) || !ImmutableSet.isSet(drawn) || drawn.size === 0) return drawn;
-    const element = this.#states.oneOf([...old, ...drawn]);
+    const element = this.random.oneOf([...old, ...drawn]);
     return old.has(element) ? old.delete(element) : old.add(element);
   }
 }

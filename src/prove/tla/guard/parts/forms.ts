@@ -107,10 +107,6 @@ export class Draws {
     readonly isLong: boolean,
   ) {}
 
-  oneOf<Item>(items: readonly Item[]): Item {
-    return present(items[this.random.below(items.length)]);
-  }
-
   /**
    * @param form it has a value
    * @param type the declared one
@@ -126,12 +122,12 @@ export class Draws {
     switch (form.kind) {
       case "nothing":
       case "boolean":
-        return this.oneOf([false, true]);
+        return this.random.oneOf([false, true]);
       case "integer":
       case "element":
         return this.#integer(...this.forms.boundsOf(form));
       case "atom": {
-        const wanted = this.oneOf(form.possible);
+        const wanted = this.random.oneOf(form.possible);
         return compound(
           [],
           variantOf(present(this.forms.translation.atoms.find(({ atom }) => isSame(atom, wanted))).id),
@@ -155,7 +151,7 @@ export class Draws {
         return isNone ? null : this.value(form.of, unwrapped(type), isInner);
       }
       case "union": {
-        const variant = this.oneOf(form.variants.filter(({ of }) => this.forms.count(of) > 0));
+        const variant = this.random.oneOf(form.variants.filter(({ of }) => this.forms.count(of) > 0));
         return compound(argumentsOf(variant), variantOf(variant.id));
       }
     }
@@ -166,15 +162,15 @@ export class Draws {
     const small = Math.max(low, Math.min(high - 3, 0)) + random.below(Math.min(high - low + 1, 4));
     const wanted =
       near !== undefined && random.below(4) > 0
-        ? this.oneOf([near, near, near + 1, near + 1, near - 1, -near])
-        : this.oneOf([small, small, small, small, low, high, -1 - random.below(3), random.below(12)]);
+        ? this.random.oneOf([near, near, near + 1, near + 1, near - 1, -near])
+        : this.random.oneOf([small, small, small, small, low, high, -1 - random.below(3), random.below(12)]);
     return Number.isFinite(wanted) && low <= wanted && wanted <= high ? wanted + 0 : small;
   }
 
   #length(isInner: boolean): number {
     const { near = Infinity } = this;
     if (isInner) return this.random.below(4);
-    return near < MAX_ELEMENTS && this.isLong ? near + 1 : this.oneOf([0, 1, 1, 2, 2, 3, 3, 5]);
+    return near < MAX_ELEMENTS && this.isLong ? near + 1 : this.random.oneOf([0, 1, 1, 2, 2, 3, 3, 5]);
   }
 
   #items(form: Representation, type: Type, length: number): readonly Value[] {

@@ -82,7 +82,7 @@ export class Probes {
       const endOf = (solvesFor: StepPart["solvesFor"], from: Sample) => {
         const whole = all.findLast((part) => part.kind === "step" && part.solvesFor === solvesFor);
         const found = whole && this.#ends(whole.probe, from);
-        return typeof found === "object" && found.ends.length > 0 ? from.draws.oneOf(found.ends) : undefined;
+        return typeof found === "object" && found.ends.length > 0 ? this.random.oneOf(found.ends) : undefined;
       };
       const end = (last && endOf("next", last)) ?? endOf("now", this.#newSample(undefined));
       const sample = this.#newSample(undefined);
