@@ -119,6 +119,13 @@ property Live: always eventually turn == N
     expect((await proveBody(`${RING}progress Live { decreases: turn }`)).claim.status).toBe("undecided");
   });
 
+  it.each(["always x < 150", "always (x > 140 => always x < 150)"])("refutes `%s` by a deep walk", async (formula) => {
+    const noise = ["a", "b", "c"].map((name) => `var ${name}: int = 0  action Raise_${name} { ${name} += 1 }`);
+    const body = `var x: int = 0\n${noise.join("\n")}\nfair action Up { x += 1 }\nproperty Live: ${formula}`;
+    const { claim } = await proveBody(body);
+    expect([claim.status, claim.trace?.states.length]).toEqual(["fails", 151]);
+  });
+
   it("proves nothing from a part of the states, and says if a limit ends the search", async () => {
     const { result } = await proveBody(`${COUNTER}fair action A { x := x + 1 }\nconstraint Few: x < 3`, {}, 0.4);
     expect([result.status, result.cut?.kind]).toEqual(["undecided", "time"]);
