@@ -8,7 +8,7 @@ import { isNumeric } from "../typing/unify.js";
 /** What does the work of each sign on sets, and on numbers. */
 const FORMS = new Map([
   ["~", { set: "Flag \\ a", number: "a & ~b" }],
-  ["xor", { set: "(a \\ b) union (b \\ a)", number: "a ^ b" }],
+  ["xor", { set: "(a \\ b) union (b \\ a)", number: "a ^ (b | 0)" }],
 ]);
 
 /** Replaces the advice to write `not` or `!=` for a sign whose operand is a number or a set. */

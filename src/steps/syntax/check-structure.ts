@@ -1,14 +1,12 @@
 import { type Diagnostic, inTextOrder } from "../../base/diagnostic.js";
 import { limits } from "../../base/limits.js";
 import { characterAt, type Span } from "../../base/source.js";
-import { isBitOperator } from "../../typed/ir/bits.js";
 import type { Binder, Expectation, Expr, ExprNode, Mapping, Pattern, Spec } from "./ast.js";
 import {
   bindsTooManyNames,
   disputedOrder,
   doesNotAssociate,
   doneAsValue,
-  foreignPower,
   nestedTooDeeply,
   numberTooLarge,
   prefixNeedsParentheses,
@@ -29,7 +27,6 @@ export interface Structure {
 export function structureErrors(root: Spec | Expr): Structure {
   const found: Diagnostic[] = [];
   const labels = new Set<object>();
-  const onBits: Checked[] = [];
   const visits: { readonly value: object; readonly depth: number; readonly span: Span }[] = [
     { value: root, depth: 0, span: root.span },
   ];
@@ -40,7 +37,6 @@ export function structureErrors(root: Spec | Expr): Structure {
       return { diagnostics: [], tooDeep: nestedTooDeeply(characterAt(span.start), limits.levels.value) };
     }
     if (isChecked(value)) found.push(...nodeErrors(value, labels));
-    if (isChecked(value) && isOnBits(value)) onBits.push(value);
     const children: readonly unknown[] = Object.values(value);
     for (const child of children) {
       if (typeof child !== "object" || child === null) continue;
@@ -49,26 +45,7 @@ export function structureErrors(root: Spec | Expr): Structure {
       visits.push({ value: child, depth: Array.isArray(child) ? depth : depth + 1, span });
     }
   }
-  const powers = powerErrors(onBits, "declarations" in root);
-  // Parentheses would not mend `N ^ K - 1`.
-  const others = found.filter(({ span }) => !powers.some((power) => power.span === span));
-  const diagnostics = inTextOrder([...others, ...powers]);
-  return { diagnostics, tooDeep: undefined };
-}
-
-function isOnBits(node: Checked): boolean {
-  return node.kind === "binary" ? isBitOperator(node.operator) : node.kind === "int" && node.text !== undefined;
-}
-
-/** Takes `^` for a power if nothing else in the file works on bits. A lone expression may be about a file that does. */
-function powerErrors(onBits: readonly Checked[], isFile: boolean): readonly Diagnostic[] {
-  const carets = onBits.flatMap((node) => (node.kind === "binary" && node.operator === "^" ? [node] : []));
-  const isDecimal = (e: Expr, value: number) => e.kind === "int" && e.text === undefined && e.value === value;
-  const isPower = ({ left, right }: ExprNode<"binary">): boolean => {
-    if (isDecimal(left, 2) || isDecimal(left, 10) || isDecimal(right, 2)) return true;
-    return carets.length === onBits.length && !isDecimal(right, 1) && (isFile || left.kind === "int");
-  };
-  return carets.filter(isPower).map(({ span }) => foreignPower(span));
+  return { diagnostics: inTextOrder(found), tooDeep: undefined };
 }
 
 /** The patterns of binders; nothing for other lists. */

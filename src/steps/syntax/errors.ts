@@ -326,8 +326,9 @@ export function doesNotAssociate(span: Span, first: string, second: string, betw
 
 /** `1 << n - 1` */
 export function disputedOrder(span: Span, outer: string, inner: string): Diagnostic {
+  const reason = outer === "^" ? "`^` is an exclusive or, not a power" : "languages differ in which binds more tightly";
   return error("E0125", span, `${quote(outer)} and ${quote(inner)} need parentheses between them`, {
-    hint: "languages differ in which of them binds more tightly: add parentheses to show what belongs together",
+    hint: `${reason}: add parentheses to show what belongs together`,
   });
 }
 
@@ -365,13 +366,6 @@ export function foreignAddress(span: Span): Diagnostic {
 /** `c ! m`. */
 export function foreignSend(span: Span): Diagnostic {
   return error("E0124", span, "`!` does not send a message", { hint: "write `send m to c`" });
-}
-
-/** `n ** 2`, `n ^ 2`. */
-export function foreignPower(span: Span): Diagnostic {
-  return error("E0124", span, "there is no operator for powers", {
-    hint: "write `n * n`, or `1 << n` for a power of 2. For an exclusive or, use a bit literal: `n ^ 0b10`, `0..0xFF`",
-  });
 }
 
 export const INSTEAD_OF_STRINGS =

@@ -6,6 +6,7 @@ import type { Inference } from "./context.js";
 import { indexHint } from "./error-hints.js";
 import { check, checkComparedToNone, infer } from "./expressions.js";
 import { requireOrdered } from "./order.js";
+import { refusePower } from "./powers.js";
 import type { Type } from "./typed-spec.js";
 import { BOOL, ERROR_TYPE, INT, isNumeric, seqOf, setOf } from "./unify.js";
 
@@ -100,6 +101,7 @@ function inferBits(t: Inference, e: ast.ExprNode<"binary">): Type {
     if (instead === undefined) t.reportMismatch(side, type, INT, but);
     else t.report(mismatch(side, t.describe.value(type), but, `write \`${instead}\``));
   }
+  if (e.operator === "^" && t.diagnostics.length === before && t.typeOf.get(e.right) !== ERROR_TYPE) refusePower(t, e);
   return t.diagnostics.length > before ? ERROR_TYPE : INT;
 }
 

@@ -24,25 +24,27 @@ function expected(operator: string, a: number, b: number): number | undefined {
 }
 
 describe.each(OPERATORS)("a %s b", (operator) => {
+  // A shift by 0 keeps a negative b an error, and keeps its bounds.
+  const withB = operator === "^" ? "^ (b >> 0)" : `${operator} b`;
   const values = [-1, 0, 1, 6, 52, 53, 64, 2 ** 31, 2 ** 32 + 5, MAX];
   const pairs = values.flatMap((a) => values.map((b) => [a, b, expected(operator, a, b)] as const));
 
   it("has the right value or an error, in both engines", async () => {
     const spec = (rows: readonly (readonly unknown[])[], body: string): string => `spec T
-      var row: (-1..${MAX}, -1..${MAX}, 0x0..${MAX}) in {${rows.map(([a, b, c = 0]) => `(${a}, ${b}, ${c})`)}}
+      var row: (-1..${MAX}, -1..${MAX}, 0..${MAX}) in {${rows.map(([a, b, c = 0]) => `(${a}, ${b}, ${c})`)}}
       action A { let (a, b, c) = row  ${body} }
       done when true`;
     const right = pairs.filter(([, , result]) => result !== undefined);
-    expect(await graph(spec(right, `assert a ${operator} b == c`))).toBe(`${right.length} ${right.length} 1`);
+    expect(await graph(spec(right, `assert a ${withB} == c`))).toBe(`${right.length} ${right.length} 1`);
     const wrong = pairs.filter(([, , result]) => result === undefined);
-    expect((await run(spec(wrong, `when a ${operator} b >= 0`))).counts.steps).toBe(0);
-    expect(agree(modelOf(spec(pairs, `assert a ${operator} b == c`)), 100)).toBe(100);
+    expect((await run(spec(wrong, `when a ${withB} >= 0`))).counts.steps).toBe(0);
+    expect(agree(modelOf(spec(pairs, `assert a ${withB} == c`)), 100)).toBe(100);
   });
 
   it("stays within the bounds that the compiler infers", () => {
     const text = `spec T
-      var a: 0..0x9 = any  var b: 2..5 = any  var s: set of int = {}
-      action A { when s == {}  s := {a ${operator} b, 5 ${operator} b, a ${operator} 4, 12 ${operator} 3} }`;
+      var a: 0..9 = any  var b: 2..5 = any  var s: set of int = {}
+      action A { when s == {}  s := {a ${withB}, 5 ${withB}, a ${operator} 0x4, 12 ${operator} 0x3} }`;
     expect(agree(modelOf(text), 100)).toBe(80);
   });
 });
@@ -75,12 +77,13 @@ it.each([
   ["x := 2 ^ x", /^E0124 there is no operator for powers/],
   ["x := x ^ 2", /^E0124 there is no operator for powers/],
   ["x := 3 ^ x", /^E0124 there is no operator for powers/],
+  ["x := x ^ LOCKED", /^E0203/],
   ["x := x ^ x", /^E0124 there is no operator for powers/],
-  ["x := x ^ x - 1", /^E0124 there is no operator for powers/],
+  ["x := x ^ 1 - x", /^E0125 .* an exclusive or, not a power/],
   ["x := ~x", /`~` can only follow `&`/],
   ["x := x & !1", /write `~`, not `!`/],
   ["x := x &^ 1", /write `a & ~b`/],
-  ["x := x xor 1", /write `a \^ b`/],
+  ["x := x xor 1", /write `a \^ \(b \| 0\)`/],
   ["x |= 1", /write `x := x \| 1`/],
   ["when (x == 1) & (x < 2)", /write `a and b`/],
   ["when x == 1 & x < 2", /write `and`/],
@@ -94,8 +97,22 @@ it.each([
   ]);
 });
 
-it.each(["x := x ^ 1", "x := x ^ x  when x < 0b10", "x := x ^ x  when x & 1 == 0"])("%s is no power", (body) => {
-  expect(refusal(actionSpec(body))).toEqual([]);
+describe("`^` in a spec that uses bits", () => {
+  const declarations = `const N = 3  const K = 1  const LOCKED = 1  const WAITERS = 0b10  const HIGH = WAITERS
+    const ALL = (1 << K) - 1  var w: 0..0xF = 0  var x: 0..3 = 0  def bit(i) = 1 << i  def twice(i) = 2 * i
+    invariant Bits: w & LOCKED <= (N & 1) + (K & 1) + (1 << N) + (w >> K)`;
+  const errorsOf = (value: string) => refusal(actionSpec(`when ${value} > 0`, declarations));
+
+  it.each(["2 ^ N", "N ^ K", "K ^ N", "x ^ 2", "x ^ 3", "w ^ K", "N ^ w", "0x10 ^ x", "2 ^ WAITERS", "N ^ (K + 1)"])(
+    "refuses %s",
+    (value) => expect(errorsOf(value)).toEqual(["E0124 there is no operator for powers"]),
+  );
+
+  it("refuses an exponent that a definition computes", () => expect(errorsOf("N ^ twice(K)")).toHaveLength(1));
+
+  it.each(["LOCKED", "WAITERS", "HIGH", "ALL", "1", "0b1", "(1 << x)", "bit(x)", "(x | 0)"])("takes w ^ %s", (mask) => {
+    expect(errorsOf(`w ^ ${mask}`)).toEqual([]);
+  });
 });
 
 it("is formatted with its literals as they are written", () => {

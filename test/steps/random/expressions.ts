@@ -340,7 +340,7 @@ function intForms(g: Gen, depth: number, scope: Scope): readonly Form[] {
     (row: string, text: string): Form =>
     () =>
       one(row, text, { 0: of(INT), 1: of(INT) });
-  const bits = ["& $1", "& ~$1", "| $1", "^ ($1) ^ 0b0", "<< $1", ">> $1", "& 0x1_F", "| 0b101"].flatMap((rest) => [
+  const bits = ["& $1", "& ~$1", "| $1", "^ (($1) | 0)", "<< $1", ">> $1", "& 0x1_F", "| 0b101"].flatMap((rest) => [
     two("bits", `(($0) ${rest})`),
     two("bits", `(max($0, 0, $1) ${rest})`),
   ]);
