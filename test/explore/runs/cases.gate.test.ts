@@ -240,4 +240,9 @@ describe("repeat", () => {
   it.each(["n", "-1", "10001", "(Wait > 1)"])("refuses the number %s", async (count) => {
     expect(JSON.stringify(await follow(TIMED, `repeat ${count} times Up`))).toContain("E0660");
   });
+
+  it.each(["true", "{1}"])("says that %s is no number", (count) => {
+    const { diagnostics } = compile(`${TIMED}\nrun r {\nrepeat ${count} times Up\n}`);
+    expect(diagnostics.map(({ code }) => code)).toEqual(["E0660"]);
+  });
 });

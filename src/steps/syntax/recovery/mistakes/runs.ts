@@ -1,5 +1,6 @@
 import { didYouMean, error } from "../../../../base/diagnostic.js";
 import { suggest } from "../../../../base/suggest.js";
+import { notACount } from "../../../errors/runs.js";
 import { isReserved } from "../../errors.js";
 import { lineStart, nestingOf, type Token } from "../../tokens.js";
 import { type ParseFailure, type Repair, replace } from "../parse-failure.js";
@@ -39,6 +40,8 @@ export function runLines(failure: ParseFailure): readonly Repair[] {
   if (isCondition) return [];
   const meant = second === undefined || isReserved(first.text) ? undefined : suggest(first.text, WORDS);
   const span = { start: first.span.start, end: Math.max(first.span.end, failure.phraseEnd(first.span.start)) };
+  if (first.text === "repeat" && wrong === second && wrong.text !== "times")
+    return [{ diagnostic: notACount(wrong.span), edits: [replace(span, " x ")] }];
   const hint =
     wrong.text === "_"
       ? "`_` stands for a whole argument or message; for any `Ask`, write `lose road: Ask`"
