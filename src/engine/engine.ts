@@ -73,7 +73,7 @@ export interface Engine<S> {
   withRealNow?(): Engine<S>;
   /** Defined with `withRealNow`. Like `values`, but each instant is a text: `now + 2`, `now - 7 or earlier`. */
   agesOf?(state: S): readonly Datum[];
-  /** Defined in a result of `withRealNow`. A tick changes it if it changes a comparison of `now` with an instant. */
+  /** Defined in a result of `withRealNow`. A tick changes it if it may change a comparison of `now` with an instant. */
   phaseOf?(state: S): string;
   /** Defined there too. Returns the processes and action instances whose deadlines keep time from passing. */
   dueIn?(state: S): readonly Due[];

@@ -100,6 +100,28 @@ it.each([
   }
 });
 
+it.each([
+  ["receive d from wire  when now >= since + d", 1],
+  ["receive d from wire  let age = now - since  when age >= d", 1],
+  ["receive d from wire  let ends = since + d  when now >= ends", 1],
+  ["receive d from wire  when isOver(d)", 1],
+  ["receive d from wire  when exists k in 2..d: now >= since + k", 1],
+  ["pick d in 2..6 { when now >= since + d }", 1],
+  ["pick d in 2..6 when now == since + d { skip }", 1],
+  ["pick is_ in bool { when now >= (if is_ then since + 2 else since + 6) }", 1],
+  ["receive t from stamps  let oldest = now - ttl  when t <= oldest", 1],
+  ["for d in 2..6 { if now >= since + d { on := false } }", 1],
+  ["receive t from stamps  when now - t >= 9 and now >= since + 4", 4],
+  ["receive d from wire  when d > 2 and now >= since + 4  since := now + d", 4],
+])("time stops at each tick only if a duration is unknown: %s", async (body, ticks) => {
+  const own = specOf(`spec S  var since: time = now  var on: bool = false  var ttl: 3..9 = 4
+    channel wire of 2..6  channel stamps of time
+    def isOver(d) = now >= since + d
+    action On { when not on  on := true  ttl := 9  send 3 to wire  send since to stamps }
+    action Use { when on  ${body} }`);
+  expect((await playIn(own, "wait")).steps).toHaveLength(ticks);
+});
+
 it.each(globSync("specs/time/*.steps"))("time passes in the states of a game of %s", async (file) => {
   const own = { ...specIn(file, ""), model: undefined };
   const stepper = await stepperOf(own);

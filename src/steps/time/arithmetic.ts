@@ -16,6 +16,7 @@ import {
   type Shape,
   shifted,
   signed,
+  VARIES,
   zip,
 } from "./shapes.js";
 import { type Tie, tieOf } from "./ties.js";
@@ -80,7 +81,8 @@ export class Arithmetic {
       if (!isExact(base)) throw new Refusal("twoInstants", expr);
       if (!isNow(base)) this.#noteTie(expr, "opaque");
       const moved = shifted(lead, { kind: "range", low: -FAR, high: -base.least });
-      return { kind: "distance", lead: moved, sign: lead === left ? 1 : -1 };
+      const varies = lead[VARIES] || base[VARIES];
+      return { kind: "distance", lead: { ...moved, [VARIES]: varies }, sign: lead === left ? 1 : -1 };
     }
     const [moved, by] = right.kind === "range" ? [left, signed(right, sign)] : [right, asNumbers(left, expr)];
     const ownSign = moved === left ? 1 : sign;
@@ -124,6 +126,7 @@ export class Arithmetic {
     this.floors.keepAbove(turn, stored, at);
     this.floors.addTurn(turn, stored);
     if (at.kind !== "compare") this.floors.addTurn(exact.least, stored);
+    if (left[VARIES] || right[VARIES]) this.floors.turns.varying.add(at.span.start);
   }
 
   /** `min(one, other)`, or with the sign 1 `max(one, other)`. */

@@ -1,5 +1,4 @@
 import { present } from "../../base/present.js";
-import { unlessThrown } from "../../base/unless-thrown.js";
 import { resultOrFault } from "../../engine/transition-system.js";
 import { forEachChoice } from "../../typed/interpreter/semantics/binders.js";
 import { bindLet, holds } from "../../typed/interpreter/semantics/expressions.js";
@@ -11,38 +10,49 @@ import { eachChild, hasPart, ownExpressions, statementsIn } from "../../typed/ir
 import type { Model } from "../model.js";
 
 /**
- * Evaluates the comparisons of all claims and steps, whether or not a guard precedes them. Unlike `Floors.turns`, this
+ * Evaluates the comparisons of all claims and steps, whether or not a guard precedes them. Unlike `Turns.ages`, this
  * sees the value of a duration that is no constant. It skips a comparison that fails, or needs a message or a choice.
+ * Returns undefined if one of the latter has such a duration, so that any tick may change it.
  */
-export function evaluateComparisons({ values }: State, model: Model): readonly boolean[] {
+export function evaluateComparisons({ values }: State, model: Model): readonly boolean[] | undefined {
+  const { original, turns, holds: waiting } = present(model.time);
   const frame = new Frame(programOf(model), values, undefined, values);
   const results: boolean[] = [];
-  const forAll = (binders: readonly Binder[], run: () => void): void =>
-    attempt(() => forEachChoice(binders, frame, () => attempt(run) ?? true));
+  let isUnknown = false;
+  const isVarying = (expr: Expr) => isComparison(expr) && turns.varying.has(expr.span.start);
+  const attempt = (evaluate: () => unknown, dependent?: Expr): undefined => {
+    try {
+      resultOrFault(evaluate);
+    } catch (error) {
+      if (!(error instanceof UnboundName)) throw error;
+      isUnknown ||= dependent !== undefined && hasPart(dependent, model.definitions, isVarying);
+    }
+  };
+  const forAll = (binders: readonly Binder[], run: () => void, dependent?: Expr): void =>
+    attempt(() => forEachChoice(binders, frame, () => attempt(run) ?? true), dependent);
   // The lowering adds the counters of `within` to the variables, and compares them in the premise of a property.
-  const isCounter = (expr: Expr) =>
-    expr.kind === "variable" && expr.slot >= present(model.time).original.variables.length;
+  const isCounter = (expr: Expr) => expr.kind === "variable" && expr.slot >= original.variables.length;
   const visit = (expr: Expr): void => {
-    const isComparison = expr.kind === "compare" || expr.kind === "equal";
-    if (isComparison && !hasPart(expr, model.definitions, isCounter)) attempt(() => results.push(holds(expr, frame)));
+    if (isComparison(expr) && !hasPart(expr, model.definitions, isCounter))
+      attempt(() => results.push(holds(expr, frame)), expr);
     if (expr.kind === "let") attempt(() => bindLet(expr, frame));
-    if (expr.kind === "quantifier") forAll(expr.binders, () => visit(expr.body));
+    if (expr.kind === "quantifier") forAll(expr.binders, () => visit(expr.body), expr);
     else eachChild(expr, visit);
     if (expr.kind !== "call") return;
     const { body, result } = present(model.definitions[expr.definition]);
-    if (result === undefined) attempt(() => bindArguments(expr, frame) && visit(body));
+    if (result === undefined) attempt(() => bindArguments(expr, frame) && visit(body), body);
   };
   for (const { predicate } of model.claims) if (predicate) visit(predicate);
-  for (const { binders, steps } of new Set(model.time?.holds?.map(({ actor }) => actor)))
+  for (const { binders, steps } of new Set(waiting?.map(({ actor }) => actor)))
     forAll(binders, () => {
       for (const statement of steps.flatMap(({ body }) => statementsIn(body))) {
         ownExpressions(statement).forEach(visit);
         if (statement.kind === "let") attempt(() => bindLet(statement, frame));
       }
     });
-  return results;
+  return isUnknown ? undefined : results;
 }
 
-function attempt(evaluate: () => unknown): undefined {
-  unlessThrown([UnboundName], () => resultOrFault(evaluate));
+function isComparison({ kind }: Expr): boolean {
+  return kind === "compare" || kind === "equal";
 }

@@ -1,5 +1,6 @@
 import type { Span } from "../../base/source.js";
 import { MAX_STORED_INT } from "../../typed/values/domain.js";
+import type { Turns } from "../model.js";
 import { Refusal } from "./errors.js";
 import type { Spans } from "./instants.js";
 import type { Instant } from "./shapes.js";
@@ -13,8 +14,7 @@ interface Store {
 }
 
 export class Floors {
-  /** By place, the values of `t - now` at which a tick changes the result of a comparison. */
-  readonly turns = new Map<string, Set<number>>();
+  readonly turns: Turns = { ages: new Map(), varying: new Set() };
   readonly #floors = new Map<string, number>();
   readonly #stores: Store[] = [];
 
@@ -35,7 +35,7 @@ export class Floors {
   /** Notes that a comparison changes when the value falls to `least`. */
   addTurn(least: number, { blurs }: Instant): void {
     for (const [place, offset] of Object.entries(blurs))
-      this.turns.getOrInsertComputed(place, () => new Set()).add(least - offset);
+      this.turns.ages.getOrInsertComputed(place, () => new Set()).add(least - offset);
   }
 
   addStore(store: Store): void {

@@ -92,7 +92,10 @@ function shownEngine(real: InterpretedEngine, stored: InterpretedEngine): Interp
     ...real,
     variables: [...variables, ...(delayed.length > 0 ? [COUNTDOWNS] : [])],
     values,
-    phaseOf: (state) => `${countTurns(real.values(state), variables, model)} ${evaluateComparisons(state, model)}`,
+    phaseOf(state) {
+      const results = evaluateComparisons(state, model) ?? state.values[NOW_SLOT];
+      return `${countTurns(real.values(state), variables, model)} ${results}`;
+    },
     dueIn: (state) => listDue(state, model),
     stateOf(plain) {
       const paired = withCountdowns(plain, model);
@@ -107,7 +110,7 @@ function shownEngine(real: InterpretedEngine, stored: InterpretedEngine): Interp
 function countTurns(values: readonly Datum[], variables: readonly TraceVariable[], { time }: Model): number {
   let count = 0;
   const visit = (part: Datum, type: Type): undefined => {
-    for (const turn of time?.turns.get(placeOf(type) ?? "") ?? [])
+    for (const turn of time?.turns.ages.get(placeOf(type) ?? "") ?? [])
       if (Number(part) - Number(values[NOW_SLOT]) <= turn) count += 1;
   };
   for (const [slot, { type }] of variables.entries()) if (type) mapParts(values[slot] ?? null, type, visit);

@@ -12,6 +12,9 @@ export interface Numbers {
 /** By place, the most that is added to its value. */
 type Offsets = Readonly<Record<string, number>>;
 
+/** No bound depends on this member. It is a symbol, so shapes that differ only in it have the same JSON. */
+export const VARIES = Symbol();
+
 export interface Instant {
   readonly kind: "instant";
   /** The value is at most one of these sums. */
@@ -19,6 +22,8 @@ export interface Instant {
   /** If the value is not the true one, it is greater than that, and at most a floor plus its offset. */
   readonly blurs: Offsets;
   readonly least: number;
+  /** True if a duration that is no constant was added. */
+  readonly [VARIES]?: boolean | undefined;
 }
 
 /** The number `lead - now`, or with the sign -1 the age `now - lead`. */
@@ -80,9 +85,11 @@ export function signed({ low, high }: Numbers, sign: number): Numbers {
   return { kind: "range", low: sign > 0 ? low : -high, high: sign > 0 ? high : -low };
 }
 
-export function shifted({ sources, blurs, least }: Instant, { low, high }: Numbers): Instant {
+export function shifted(instant: Instant, { low, high }: Numbers): Instant {
+  const { sources, blurs, least } = instant;
+  const varies = instant[VARIES] || low !== high;
   const add = (offsets: Offsets) => Object.fromEntries(Object.entries(offsets).map(([at, by]) => [at, by + high]));
-  return { kind: "instant", sources: add(sources), blurs: add(blurs), least: least + low };
+  return { kind: "instant", sources: add(sources), blurs: add(blurs), least: least + low, [VARIES]: varies };
 }
 
 /** Returns a leaf for the values of both; undefined if they are of different kinds. */
@@ -97,7 +104,8 @@ export function joinLeaves(one: Leaf, other: Leaf): Leaf | undefined {
 
 export function joinInstants(one: Instant, other: Instant): Instant {
   const [sources, blurs] = [greater(one.sources, other.sources), greater(one.blurs, other.blurs)];
-  return { kind: "instant", sources, blurs, least: Math.min(one.least, other.least) };
+  const varies = one[VARIES] || other[VARIES] || one.least !== other.least;
+  return { kind: "instant", sources, blurs, least: Math.min(one.least, other.least), [VARIES]: varies };
 }
 
 function greater(one: Offsets, other: Offsets): Offsets {
