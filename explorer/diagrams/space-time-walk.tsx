@@ -30,7 +30,9 @@ export function partOf(request: DiagramRequest, position: number): DiagramReques
   const isEnd = first + size >= whole.steps.length;
   const steps = whole.steps.slice(first, first + size);
   const walk = { start: whole.steps[first - 1]?.state ?? whole.start, steps, back: isEnd ? whole.back : undefined };
-  return { spec, walk, order, failure: isEnd ? failure : undefined, stays: isEnd && stays, arbitrary, first };
+  const loopStart = walk.back && (whole.steps[walk.back.to - 1]?.state ?? whole.start);
+  const ending = { failure: isEnd ? failure : undefined, stays: isEnd && stays, loopStart };
+  return { spec, walk, order, ...ending, arbitrary, first };
 }
 
 /** Like `partOf`, but returns the same object while the part is the same. */

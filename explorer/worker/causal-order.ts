@@ -1,7 +1,8 @@
-import { type CausalOrder, formatSpaceTimeSvg, type Trace } from "everystep";
+import { type CausalOrder, formatSpaceTimeSvg, type StepperState, type Trace } from "everystep";
 import type { Failure } from "../../src/explore/failure.js";
 import type { Story } from "../../src/pictures/space-time/layout.js";
-import { storyOf } from "../../src/pictures/space-time/space-time-svg.js";
+import { storyOf, withMailboxesNamed } from "../../src/pictures/space-time/space-time-svg.js";
+import { risesBetween } from "../../src/report/rising-loop.js";
 import type { SpecInput, Walk } from "../types.js";
 import { stepperOf } from "./compile.js";
 
@@ -15,6 +16,8 @@ export interface DiagramRequest {
   readonly arbitrary?: Trace["arbitrary"];
   /** Index of the walk's first state, if it is a part of a longer one. */
   readonly first?: number | undefined;
+  /** The state to which the whole walk returns. It can lie before this part. */
+  readonly loopStart?: StepperState | undefined;
   /** True if a player is to continue the walk. */
   readonly isPlaying?: boolean | undefined;
   /** The whole game, with its last move. */
@@ -23,14 +26,16 @@ export interface DiagramRequest {
 
 /** Returns the content of a walk's diagram. A step back to an earlier state, or a failing one, is the last. */
 export async function diagramStory(request: DiagramRequest): Promise<Story> {
-  const { spec, walk, order, failure, stays, first = 0 } = request;
+  const { spec, walk, order, failure, stays, loopStart, first = 0 } = request;
   const { start, steps, back } = walk;
   const stepper = await stepperOf(spec);
   if (first === 0) return storyOf(await traceOf(request), stepper.model, { ...failure, order });
   // The start of the loop, and the states that an explanation names, can lie before this part.
   const part = { ...stepper.trace(start, back === undefined ? steps : [...steps, back.step]), omitted: first };
   const story = storyOf(part, stepper.model, { ...failure, why: undefined, order });
-  return { ...story, loop: back?.to, rises: back?.rising?.rises, stays };
+  const rising = back?.rising;
+  const rises = rising && loopStart && risesBetween(part, loopStart.values, rising.to.values, rising);
+  return { ...story, loop: back?.to, rises: rises?.map((rise) => withMailboxesNamed(rise, part)), stays };
 }
 
 /** Returns the diagram of a whole walk as an SVG document. */

@@ -3,6 +3,7 @@ import { present } from "../../../src/base/present.js";
 import { tableOf } from "../../diagrams/frame-table.js";
 import { parsePath } from "../../page/session/link.js";
 import type { SpecInput, Walk } from "../../types.js";
+import { diagramStory } from "../../worker/causal-order.js";
 import { stepperOf } from "../../worker/compile.js";
 import { standingOf } from "../../worker/game/standing.js";
 import { followRun } from "../../worker/named-run.js";
@@ -50,6 +51,21 @@ it("a rising loop names only the entries that rise", async () => {
     property Ends: eventually promised[3] > promised[1]`;
   const { standing } = await sceneOfGame(text, Array(4).fill("P(1) P(2)").join(" "));
   expect(standing.text).toContain("each round raises promised[1] and promised[2] by 2");
+});
+
+it("so does a later part of a long walk, although the loop starts before it", async () => {
+  const text = "spec S  var count: 1..2 -> int = [_: 0]  action Turn { count[1] += 1 }";
+  const spec: SpecInput = { file: "long.steps", text, model: undefined, constants: {} };
+  const stepper = await stepperOf(spec);
+  const loopStart = present(stepper.initialStates(1)[0]);
+  const start = present(stepper.steps(loopStart)[0]?.state);
+  const second = present(stepper.steps(start)[0]);
+  const step = present(stepper.steps(present(second.state))[0]);
+  const to = present(stepper.trace(start, [second, step]).states.at(-1));
+  const back = { step, to: 0, rising: { to, rises: [{ variables: ["count"], by: 3 }] } };
+  const walk = { start, steps: [second], back };
+  const { rises } = await diagramStory({ spec, walk, order: undefined, first: 1, loopStart });
+  expect(rises).toEqual([{ variables: ["count[1]"], by: 3 }]);
 });
 
 it("the table of the generals has the reports behind each order, and marks the lies", async () => {

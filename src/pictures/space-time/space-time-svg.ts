@@ -1,6 +1,6 @@
 import { present } from "../../base/present.js";
 import type { Outline } from "../../engine/outline.js";
-import type { Trace } from "../../engine/result.js";
+import type { Rise, Trace } from "../../engine/result.js";
 import { findBands, findStarvedBand, findWaitingBands } from "../../explore/causality/bands.js";
 import { type CausalityOptions, orderSteps } from "../../explore/causality/causality.js";
 import { findCauses } from "../../explore/causality/claim-causes.js";
@@ -60,9 +60,6 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
   const ofEvents = found.events.map(({ state }) => present(accounts[state]));
   const told = found.events.map((event) => factsOf(event, present(accounts[event.state]), changes?.[event.state]));
   const nearest = waiting?.find(({ isNearest }) => isNearest);
-  // A mailbox that is "raised by 1" would seem to get longer.
-  const nameRising = (name: string): string =>
-    trace.variables.some((each) => each.name === name && each.role === "channel") ? `numbers in ${name}` : name;
   const story: Story = {
     causality: {
       ...found,
@@ -77,7 +74,7 @@ function composeStory(trace: Trace, model: Outline, options: CausalityOptions & 
     merged: trace.states.map((_, at) => isMerged(trace, at)),
     first,
     loop: loop?.back && first + loop.start,
-    rises: risesOf(trace)?.map((rise) => ({ ...rise, variables: rise.variables.map(nameRising) })),
+    rises: risesOf(trace)?.map((rise) => withMailboxesNamed(rise, trace)),
     stays: loop !== undefined && loop.back === undefined,
     failure: trace.arbitrary && options.violated ? `${options.violated} is not inductive` : formatFailure(options),
     reason: options.failing ? formatErrorReason(trace, model, options.failing) : why && formatReason(why, trace, model),
@@ -96,4 +93,10 @@ function commentsOf({ chosen, claims }: Outline, violated: string | undefined): 
   const claim = claims.find(({ name }) => name === violated)?.doc;
   const comments = [chosen?.doc, claim && `${violated}: ${claim}`];
   return comments.flatMap((comment) => (comment ? [comment.replace(/\s+/g, " ")] : []));
+}
+
+/** A mailbox that is "raised by 1" would seem to get longer. */
+export function withMailboxesNamed(rise: Rise, { variables }: Trace): Rise {
+  const isChannel = (name: string) => variables.some((each) => each.name === name && each.role === "channel");
+  return { ...rise, variables: rise.variables.map((name) => (isChannel(name) ? `numbers in ${name}` : name)) };
 }
