@@ -41,6 +41,7 @@ export function ScenePicture({ scene, index, overlay }: PictureProps) {
       elements?.[number]?.animate({ translate: [`${start.x - at.x}px ${start.y - at.y}px`, "0 0"] }, GLIDE);
     }
   }, [drawn, index]);
+  const { caption, refused, isFailing } = scene.frames[index] ?? {};
   return (
     <div class="picture" ref={frame} tabindex={-1}>
       {stage && drawn && (
@@ -59,7 +60,7 @@ export function ScenePicture({ scene, index, overlay }: PictureProps) {
         </div>
       )}
       <p class="hidden" role="status">
-        {[scene.frames[index]?.caption, scene.frames[index]?.refused].filter(Boolean).join(" ")}
+        {[caption, refused, isFailing && scene.ending.verdict].filter(Boolean).join(" ")}
       </p>
     </div>
   );
@@ -70,9 +71,10 @@ function describe({ frames, memory }: Scene, index: number): string {
   const frame = frames[index];
   if (frame === undefined) return "";
   const { number, caption, cards, shared, letters, ending } = frame;
+  const heading = `${frame.isFailing ? `Step ${number} fails` : `State ${number}`}: ${caption}`;
   if (memory !== undefined) {
     const titles = cards.map(({ title, isDown }) => `${title}${isDown ? " is down" : ""}`);
-    const parts = [`State ${number}: ${caption}`, ...describeMemory(memory, index, titles), ...ending];
+    const parts = [heading, ...describeMemory(memory, index, titles), ...ending];
     return parts.filter(Boolean).join(". ");
   }
   const list = (rows: typeof shared): string =>
@@ -83,7 +85,7 @@ function describe({ frames, memory }: Scene, index: number): string {
       .join("; ");
   const nameOf = (card: number): string => cards[card]?.title ?? "the shared variables";
   return [
-    `State ${number}: ${caption}`,
+    heading,
     ...cards.map(({ title, rows, isDown }) => `${title}${isDown ? " is down" : ""}: ${list(rows)}`),
     ...letters.map(({ label, from, to, phase }) => `${label} from ${nameOf(from)} to ${nameOf(to)}, ${phase}`),
     list(shared),

@@ -8,7 +8,7 @@ import { GameBar } from "../game/game-bar.jsx";
 import { GameExports } from "../game/game-exports.jsx";
 import { TargetsWithRoads } from "../game/road-targets.jsx";
 import { downloadFile, stemOf } from "../page/files/local-files.js";
-import { isSceneTable } from "../page/layout.js";
+import { failingSpan, isSceneTable } from "../page/layout.js";
 import type { Session, Shown } from "../page/session/session.js";
 import { Loading } from "../page/widgets/loading.jsx";
 import { useReply } from "../page/widgets/use-reply.js";
@@ -56,12 +56,18 @@ function ScenePanel({ session, shown }: { readonly session: Session; readonly sh
   const [isBefore, toggleBefore] = useBeforeFailure(walk, position);
   const hasFailed =
     position === walk.steps.length && (part.failure?.failing ?? (isPlaying && typeof walk.end === "object"));
+  const isFailing = Boolean(hasFailed) && !isBefore;
   if (reply.value?.part === part) {
-    const frame = position - (part.first ?? 0) + (hasFailed && !isBefore ? 1 : 0);
+    const frame = position - (part.first ?? 0) + (isFailing ? 1 : 0);
     drawn.current = { scene: reply.value.scene, index: Math.min(frame, (reply.value.scene?.frames.length ?? 0) - 1) };
   }
   const { scene, index } = drawn.current;
   const moves = reply.value?.part === part ? turn?.moves : undefined;
+  const span = isFailing ? (typeof walk.end === "object" ? walk.end.fault?.span : part.failure?.span) : undefined;
+  useEffect(() => {
+    failingSpan.value = span;
+    return () => (failingSpan.value = undefined);
+  }, [span]);
   const panel = useKeptFocus();
   if (reply.value === undefined) return <Loading />;
   const bar = isPlaying && <GameBar session={session} shown={shown} walk={played} turn={turn} />;

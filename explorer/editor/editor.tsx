@@ -2,6 +2,7 @@ import { isolateHistory } from "@codemirror/commands";
 import type { EditorState } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { failingSpan } from "../page/layout.js";
 import { isProofVisible, isSourceVisible, showSource } from "../page/panels.js";
 import type { Run, Session } from "../page/session/session.js";
 import { markedStep } from "../proof/choices.js";
@@ -9,7 +10,7 @@ import { editableFiles, isConfig, textOf } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { createEditorState, isFromSession } from "./editor-state.js";
 import { offsetOf } from "./positions.js";
-import { markSpan, markState } from "./walk-markers.js";
+import { markSpan, markState, withFailingStep } from "./walk-markers.js";
 
 /** Matches the bundled specs that begin with their sources. The numbered ones of the tutorial do not. */
 const CITING = /^(specs\/|examples\/\D)/;
@@ -33,6 +34,7 @@ export function Editor({ session }: { readonly session: Session }) {
   const checked = useRef<{ run?: Run; original?: SpecInput | null }>({ original: null }).current;
   const shown = isProofVisible.value ? undefined : session.shown.value;
   const step = markedStep.value;
+  const failing = failingSpan.value;
   const request = session.line.value;
   const isVisible = isSourceVisible.value;
 
@@ -79,11 +81,11 @@ export function Editor({ session }: { readonly session: Session }) {
 
   useEffect(() => {
     if (editor === undefined || !isVisible) return;
-    markState(editor, shown, file, ofShown);
+    markState(editor, shown && failing ? withFailingStep(shown, failing) : shown, file, ofShown);
     if (open.isUnseen && !shown?.position && CITING.test(file)) scrollToAlgorithm(editor);
     if (step?.text === text) markSpan(editor, text, step.span);
     open.isUnseen = false;
-  }, [editor, shown, step, isVisible, file]);
+  }, [editor, shown, step, failing, isVisible, file]);
 
   useEffect(() => {
     if (editor === undefined || request === undefined) return;

@@ -140,6 +140,13 @@ export function markState(editor: EditorView, shown: Shown | undefined, file: st
   editor.dispatch({ effects: [effect, ...scroll] });
 }
 
+/** Puts the place of an error instead of the step that led to the state. One in another file gets no mark. */
+export function withFailingStep(shown: Shown, span: Span): Shown {
+  const executed = span.end <= shown.spec.text.length ? [span] : [];
+  const markers = shown.view.takenIn === undefined ? shown.view.markers : [];
+  return { ...shown, view: { ...shown.view, markers, taken: executed[0], takenIn: undefined, executed, read: [] } };
+}
+
 /** Centres some lines, unless they are in sight. If they do not all fit, it shows the first ones. */
 function scrollToLines(editor: EditorView, from: number, to: number): StateEffect<unknown> {
   const { scrollTop, clientHeight } = editor.scrollDOM;

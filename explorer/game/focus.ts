@@ -1,5 +1,12 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 
+let isStarting = false;
+
+/** The button that starts a game disappears, so the picture of that game is to get the focus. */
+export function focusNextGame(): void {
+  isStarting = true;
+}
+
 /**
  * A move removes its button. If that had the focus, the button of the same name gets it in the next turn. Without one,
  * the picture does, so that a second Enter never takes a step that the player has not chosen.
@@ -18,6 +25,10 @@ export function useKeptFocus() {
     };
     const restore = (): void => {
       const { activeElement: active, body } = document;
+      if (isStarting && panel.current?.matches(".playing") && picture()) {
+        isStarting = false;
+        if (active === body || active?.matches(".start-game")) picture()?.focus({ preventScroll: true });
+      }
       if (last === undefined || last.checkVisibility() || ![body, last, picture()].some((each) => each === active))
         return;
       const { name } = last.dataset;

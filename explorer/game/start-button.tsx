@@ -1,4 +1,5 @@
 import type { Session } from "../page/session/session.js";
+import { focusNextGame } from "./focus.js";
 import { startGame } from "./game.js";
 
 export function StartButton({ session }: { readonly session: Session }) {
@@ -6,7 +7,10 @@ export function StartButton({ session }: { readonly session: Session }) {
     <button
       type="button"
       class="main start-game"
-      onClick={() => startGame(session)}
+      onClick={() => {
+        focusNextGame();
+        startGame(session);
+      }}
       title="Play in the scene: you choose who acts next, and what goes wrong"
     >
       Try to break it

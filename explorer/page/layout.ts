@@ -1,4 +1,5 @@
 import { computed, type ReadonlySignal, signal } from "@preact/signals";
+import type { Span } from "../../src/base/source.js";
 import { isEmbedded } from "./session/embedded.js";
 
 /* The spec stands beside one view of its run. A narrow screen shows one of the two, so there the spec has a tab too. */
@@ -43,6 +44,8 @@ export const isAtFailure = signal(false);
 export const isAtExample = signal(false);
 /** True while the scene shows a game. */
 export const isAtGame = signal(false);
+/** The place of the error, while the scene shows the step that fails. */
+export const failingSpan = signal<Span | undefined>(undefined);
 /** True while the page shows a run that the spec declares. */
 export const isAtRun = signal(false);
 /** True while a check without a verdict has advice, and no step is taken. */

@@ -34,22 +34,27 @@ describe.skipIf(chromium === undefined)("the step whose assertion fails", () => 
   it("is the last picture of a counterexample and of a game", async () => {
     const page = await opened.open(linkTo(ORDER));
     await showTab(page, "Scene");
-    const failing = /^State 4: .*Data 1 from Sender to Receiver, received.*an assertion fails/;
+    const failing = /^Step 4 fails: .*Data 1 from Sender to Receiver, received.*an assertion fails/;
     await expectWords(page).toMatch(failing);
+    const expectMarked = () => poll(() => page.locator(".executed").allTextContents());
+    await expectMarked().toEqual(["assert n > last"]);
     await button(page, "The step before").click();
     await expectWords(page).toMatch(/^State 3: /);
+    await expectMarked().toContain("last := n");
     expect(await page.locator(".scene .fault").count()).toBe(0);
     await page.keyboard.press("ArrowLeft");
     await expectWords(page).toMatch(/^State 2: /);
     await page.keyboard.press("ArrowRight");
     await expectWords(page).toMatch(failing);
 
-    await button(page, "Try to break it").click();
+    await button(page, "Try to break it").press("Enter");
+    await poll(() => page.locator(".playing .picture:focus").count()).toBe(1);
     await move(page, 1, /^Steps of Sender/);
     await move(page, 2, /^Steps of Sender/);
     await move(page, 3, /^Deliver Data 2/);
     await move(page, 4, /^Deliver Data 1/);
     await expectWords(page).toMatch(failing);
+    await expectMarked().toEqual(["assert n > last"]);
   });
 
   it("has the caption of the red card, and Enter stays with its process until then", async () => {
@@ -70,6 +75,14 @@ describe.skipIf(chromium === undefined)("the step whose assertion fails", () => 
     await poll(() => page.locator(".picture:focus").count()).toBe(1);
   });
 
+  it("is marked in the editor, although another label ran before it", async () => {
+    const page = await opened.open(linkTo(BANK));
+    await showTab(page, "Scene");
+    await poll(() => page.locator(".executed").allTextContents()).toEqual(["assert balance >= 0"]);
+    await showTab(page, "Steps");
+    await poll(() => page.locator(".executed").allTextContents()).toContain("balance := balance - 7");
+  });
+
   it("has buttons that leave the title of the next steps clear", async () => {
     const page = await opened.open(linkTo(BANK));
     await showTab(page, "Scene");
@@ -84,5 +97,20 @@ describe.skipIf(chromium === undefined)("the step whose assertion fails", () => 
         expect(tools.x >= title.x + title.width || tools.y + tools.height <= title.y).toBe(true);
       }
     }
+  });
+});
+
+describe.skipIf(chromium === undefined)("the button of a tick", () => {
+  const opened = openBrowser("/");
+
+  it("stays off the ring of a card on a phone", async () => {
+    const page = await opened.open("#specs/time/lease.steps?model=faulty&play", {
+      viewport: { width: 360, height: 640 },
+    });
+    await move(page, 1, /^Steps of C\(1\)/);
+    const [tick, ring] = [button(page, /^Other steps/), 5];
+    const card = present((await button(page, /^Steps of C\(2\)/).boundingBox()) ?? undefined);
+    expect((await tick.boundingBox())?.y).toBeGreaterThanOrEqual(card.y + card.height + ring);
+    expect(await tick.evaluate((each) => getComputedStyle(each).boxShadow)).toBe("none");
   });
 });

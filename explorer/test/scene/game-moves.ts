@@ -10,7 +10,7 @@ export const expectWords = (page: Page) => poll(() => page.locator(".scene svg")
 /** Clicks these buttons in turn, and waits for the state with this number. */
 export async function move(page: Page, state: number, ...names: readonly (string | RegExp)[]): Promise<void> {
   for (const name of names) await button(page, name).first().click();
-  await expectWords(page).toMatch(new RegExp(`^State ${state}:`));
+  await expectWords(page).toMatch(new RegExp(`^(State ${state}|Step ${state} fails):`));
 }
 
 /** @param switches the listeners to whom Michael lies, if he has several */

@@ -113,7 +113,7 @@ describe.skipIf(chromium === undefined)("a game in the scene", () => {
   it("takes a move with a false assertion, and takes it back", async () => {
     const text = CALL.replace("got[n] := true", "assert m == n");
     const page = await opened.open(linkToScene({ file: "call.steps", text }), { viewport });
-    await expectWords(page).toMatch(/^State [1-9]/);
+    await expectWords(page).toMatch(/^Step [1-9] fails/);
     await button(page, "Try to break it").click();
     await expectWords(page).toMatch(/^State 0/);
     await button(page, "Steps of 1").click();

@@ -111,7 +111,8 @@ function lanesOf({ scene, roads }: Ground, letter: Letter, frame: number): reado
 
 /** A road keeps to the right. It bends further to pass a card, or to have room for a message. */
 export function layRoads({ letters, links = [], cards: actors }: Scene, cards: readonly Box[], area: Box) {
-  const usual = cards.length === 2 && links.length === 0 ? BENDS.slice(4) : BENDS;
+  // Two cards have room for wide bends, unless the stage is low.
+  const usual = cards.length === 2 && links.length === 0 ? [...BENDS.slice(4), ...BENDS.slice(0, 4).reverse()] : BENDS;
   const roadOf = (from: string, to: string, tried: readonly number[]): readonly Line[] => {
     const [start = area, end = start] = [from, to].map((name) => cards[actors.findIndex((each) => each.name === name)]);
     const others = cards.filter((box) => box !== start && box !== end);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/present.js";
 import { compile } from "../../../src/index.js";
-import { crosses, distance, lengthOf } from "../../../src/pictures/geometry.js";
+import { crosses, distance, isInside, lengthOf } from "../../../src/pictures/geometry.js";
 import { linksAt, placeLetters } from "../../../src/pictures/scene/roads.js";
 import { formatSceneSvg, type Scene, stageOf } from "../../../src/pictures/scene/scene.js";
 import { PALETTE } from "../../../src/pictures/svg-file.js";
@@ -32,6 +32,16 @@ it.each([2, 3])("each of %i messages on a road has its own arrow, and lies on no
       expect(arrows.filter((each) => crosses(each.lane, box))).toMatchObject([{ lane }]);
   }
 });
+
+it.each([240, 260, 280, 300, 320, 340, 380])(
+  "an arrow stays above the verdict on a phone, in %i px",
+  async (height) => {
+    const { roads, area } = stageOf(await sceneOfSteps(sending(["Ask"])), { width: 360, height });
+    const points = [...roads.values()].flat(2);
+    expect(points).not.toEqual([]);
+    expect(points.filter((point) => !isInside(point, area))).toEqual([]);
+  },
+);
 
 it.each([
   [["Ask", "Paid"], "{}", 0],
