@@ -46,7 +46,7 @@ export function runTooLong(span: Span): Diagnostic {
 export const MAX_REPEATED = 10_000;
 
 export function notACount(span: Span): Diagnostic {
-  const hint = `write \`repeat 9 times Tick\`. With each \`repeat\` written out, a run has at most ${MAX_REPEATED} lines`;
+  const hint = `with each \`repeat\` written out, a run has at most ${MAX_REPEATED} lines`;
   return error("E0660", span, "`repeat` needs a constant number that is neither negative nor too large", { hint });
 }
 
