@@ -79,22 +79,18 @@ export async function runCompare(path: string, given: CompareCommand): Promise<E
     );
   const other = own && command.with === undefined ? own : (await loadFile(path, secondOptions(command, saved))).model;
   if (other === undefined) return status.wrong;
-  const interrupt = new Interrupt();
-  try {
-    const { signal } = interrupt;
-    const loaded = command.with === undefined ? other : own;
-    const first =
-      saved === undefined ? await checkFirst(path, command, loaded, signal) : await loadFirst(path, saved, command);
-    if (typeof first === "number") return first;
-    const stepper = createStepper(other);
-    const compared =
-      view === undefined
-        ? compareReplay(first, stepper, command.from ?? path)
-        : await compareViews(first, stepper, { view, condition, maxStates, signal });
-    return typeof compared === "number" ? compared : print(first, compared, command.format, declared?.title);
-  } finally {
-    interrupt.release();
-  }
+  using interrupt = new Interrupt();
+  const { signal } = interrupt;
+  const loaded = command.with === undefined ? other : own;
+  const first =
+    saved === undefined ? await checkFirst(path, command, loaded, signal) : await loadFirst(path, saved, command);
+  if (typeof first === "number") return first;
+  const stepper = createStepper(other);
+  const compared =
+    view === undefined
+      ? compareReplay(first, stepper, command.from ?? path)
+      : await compareViews(first, stepper, { view, condition, maxStates, signal });
+  return typeof compared === "number" ? compared : print(first, compared, command.format, declared?.title);
 }
 
 function firstOptions(command: CompareCommand): SpecOptions {

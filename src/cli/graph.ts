@@ -40,32 +40,27 @@ export async function runGraph(path: string, command: GraphCommand): Promise<Exi
   if (command.labels === false && format !== "svg")
     writeError("warning: `--no-labels` has no effect without `--format svg`\n");
   const maxNodes = command.maxNodes ?? (format === "json" ? MAX_NODES.data : MAX_NODES.drawn);
-  const interrupt = new Interrupt();
-  const threads = new NodeThreads();
+  using interrupt = new Interrupt();
+  using threads = new NodeThreads();
   const workers = command.workers ?? countCores();
-  try {
-    const options = { by, maxNodes, workers, threads, signal: interrupt.signal };
-    const { graph, diagnostics } = await stateGraph(model, options);
-    if (graph === undefined) {
-      writeError(formatDiagnostics(diagnostics, undefined, styleFor(process.stderr)));
-      return status.wrong;
-    }
-    if (interrupt.signal.aborted) {
-      writeError("Interrupted: no graph was written.\n");
-      return status.incomplete;
-    }
-    if (!graph.isComplete) throw tooManyNodes(maxNodes, by.length > 0, format !== "json");
-    const text = formatGraph(graph, command);
-    writeOut(text);
-    if (note !== undefined) writeError(`${note}\n`);
-    const excess = format === "mermaid" ? excessForMermaid(graph, text) : undefined;
-    if (excess !== undefined)
-      writeError(`warning: ${excess}\nhint: group states with \`--by\`, or use \`--format svg\`\n`);
-    return status.done;
-  } finally {
-    threads.end();
-    interrupt.release();
+  const options = { by, maxNodes, workers, threads, signal: interrupt.signal };
+  const { graph, diagnostics } = await stateGraph(model, options);
+  if (graph === undefined) {
+    writeError(formatDiagnostics(diagnostics, undefined, styleFor(process.stderr)));
+    return status.wrong;
   }
+  if (interrupt.signal.aborted) {
+    writeError("Interrupted: no graph was written.\n");
+    return status.incomplete;
+  }
+  if (!graph.isComplete) throw tooManyNodes(maxNodes, by.length > 0, format !== "json");
+  const text = formatGraph(graph, command);
+  writeOut(text);
+  if (note !== undefined) writeError(`${note}\n`);
+  const excess = format === "mermaid" ? excessForMermaid(graph, text) : undefined;
+  if (excess !== undefined)
+    writeError(`warning: ${excess}\nhint: group states with \`--by\`, or use \`--format svg\`\n`);
+  return status.done;
 }
 
 function formatGraph(graph: StateGraph, { format, labels }: GraphCommand): string {

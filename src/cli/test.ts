@@ -106,12 +106,8 @@ export async function runTest(paths: readonly string[], command: TestCommand): P
   checkResources(command.engine, command);
   const { specs, configs, skipped } = findTests(paths);
   const files = readSuites(specs, configs, command);
-  const interrupt = new Interrupt();
-  try {
-    return await testFiles(files, skipped, command, interrupt.signal);
-  } finally {
-    interrupt.release();
-  }
+  using interrupt = new Interrupt();
+  return await testFiles(files, skipped, command, interrupt.signal);
 }
 
 async function testFiles(

@@ -3,7 +3,7 @@ import timers from "node:timers";
 import { createContext, Script } from "node:vm";
 
 /* A test may replace the timers and the clock later. These stay real. */
-const { setTimeout, clearTimeout, setImmediate } = timers;
+const { setTimeout, setImmediate } = timers;
 export const now: () => number = performance.now.bind(performance);
 
 /** Thrown if a call does not return in time. `isBusy`: it computed all the time, and did not return a promise. */
@@ -48,16 +48,10 @@ export async function within<T>(milliseconds: number, call: () => T): Promise<Aw
 
 export async function awaitWithin<T>(milliseconds: number, result: T): Promise<Awaited<T>> {
   if (milliseconds === Infinity) return await result;
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<never>((_, reject) => {
-    // If the whole process was paused, a result may be due, too.
-    timer = setTimeout(() => setImmediate(() => reject(new Timeout(false))), milliseconds);
-  });
-  try {
-    return await Promise.race([result, late]);
-  } finally {
-    clearTimeout(timer);
-  }
+  const late = Promise.withResolvers<never>();
+  // If the whole process was paused, a result may be due, too.
+  using _timer = setTimeout(() => setImmediate(() => late.reject(new Timeout(false))), milliseconds);
+  return await Promise.race([result, late.promise]);
 }
 
 /** `call` gets a function that returns true until a promise is made or resolved, or a callback is scheduled. */

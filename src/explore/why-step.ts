@@ -4,7 +4,6 @@ import { formatProcess } from "../report/algorithm-state.js";
 import { formatBlockedLines } from "../report/blocked-steps.js";
 import { joinWords } from "../report/phrases.js";
 import { sanitize } from "../report/printable-text.js";
-import { escapePattern } from "../report/sharing/replace.js";
 import type { Style } from "../report/style.js";
 import { actionsOf, engineOf } from "./engine-of.js";
 import type { Stepper, StepperState, StepperStep } from "./stepper.js";
@@ -26,7 +25,8 @@ export function explainStep(
 ): string[] | undefined {
   const wanted = text.replace(/\s/g, "");
   const name = wanted.replace(/\(.*/, "");
-  const pattern = new RegExp(`^${escapePattern(wanted).replace(/(?<=[(,])_(?=,|\\\))/g, ".+")}(\\(|$)`);
+  const aroundWildcards = wanted.split(/(?<=[(,])_(?=[,)])/);
+  const pattern = new RegExp(`^${aroundWildcards.map(RegExp.escape).join(".+")}(\\(|$)`);
   const callsOf = (step: TraceStep): string[] =>
     [step, step.process ?? []].flat().map((each) => formatProcess(each).replace(/\s/g, ""));
   const isWanted = (step: TraceStep): boolean => callsOf(step).some((call) => pattern.test(call));

@@ -93,7 +93,7 @@ export function comparerOf<M>(
     const { before } = listed;
     const after = before && list(mutant, new Map(numbers));
     if (before === undefined || after === undefined) return undefined;
-    const common = [...after].filter((each) => before.has(each)).length;
+    const common = after.intersection(before).size;
     return { lost: before.size - common, added: after.size - common };
   };
 }

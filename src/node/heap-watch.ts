@@ -19,7 +19,7 @@ export class HeapWatch {
     this.#collections.observe({ entryTypes: ["gc"] });
   }
 
-  release(): void {
+  [Symbol.dispose](): void {
     this.#collections.disconnect();
   }
 }

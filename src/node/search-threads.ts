@@ -74,6 +74,10 @@ export class NodeThreads implements Threads {
     for (const worker of this.workers.splice(0)) void worker.terminate();
   }
 
+  [Symbol.dispose](): void {
+    this.end();
+  }
+
   awaitEnd(): void {
     for (const fork of this.#forks) fork.awaitEnd?.();
     const unchanging = new Int32Array(new SharedArrayBuffer(4));

@@ -2,7 +2,7 @@ import type { Datum } from "../engine/datum.js";
 import type { CheckResult } from "../engine/result.js";
 import { loadTla } from "../languages.js";
 import { hasForm } from "../report/plain-data.js";
-import { escapePattern, LITERAL, mapData } from "../report/sharing/replace.js";
+import { LITERAL, mapData } from "../report/sharing/replace.js";
 import type { Run } from "./saved-run.js";
 
 /** Returns a run or a compilation without the variables of `--env` that its model does not read. */
@@ -25,7 +25,7 @@ export async function withoutUnreadVariables<Stored extends Pick<Run, "input"> &
 
 /** An explanation or the message of an error can show all of `IOEnv`, or its domain. States stay as they are. */
 function withoutEntries(result: CheckResult, unread: ReadonlyMap<string, string>, kept: object): CheckResult {
-  const names = [...unread.keys()].map(escapePattern).join("|");
+  const names = [...unread.keys()].map(RegExp.escape).join("|");
   const entry = new RegExp(`(\\b(${names}) \\|->|"(${names})" :>) ${LITERAL.source}`, "g");
   const isRead = ([key, value]: readonly [string | Datum, Datum]): boolean => {
     const name = hasForm(key, "string") ? key.string : String(key);

@@ -67,5 +67,5 @@ function hasSameSteps<S>({ graph, engine, semantics, decode }: LoweredGraph<S>, 
   for (let step = graph.offsets.at(number); step < graph.offsets.at(number + 1); step++)
     built.add(`${graph.actors.at(step)} ${hashOf(decode(graph.targets.at(step)))}`);
   semantics.steps(state, (next, _, actor) => evaluated.add(`${actor} ${hashOf(next)}`).size > 0);
-  return built.size === evaluated.size && [...built].every((step) => evaluated.has(step));
+  return built.size === evaluated.size && built.isSubsetOf(evaluated);
 }

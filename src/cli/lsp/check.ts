@@ -43,35 +43,30 @@ export async function runEditorCheck(path: string, { uri, model, root, workers }
   if (compiled.combinations !== undefined)
     return refuse("the model has several values of a constant, so run `everystep test` in a terminal");
   if (compiled.model === undefined) return refuse(firstErrorOf(compiled));
-  const interrupt = new Interrupt();
-  const progress = new ProgressLine();
-  try {
-    const options = {
-      // A model of a `.steps` spec can expect several failures.
-      continue: pair === undefined,
-      signal: interrupt.signal,
-      supervisor,
-      onProgress: (now: Progress) => progress.show(now),
-    };
-    const run = (each: Outline) => checkWithin(each, options, { workers });
-    const { result, compilation } = await decide(compiled, CHECKS, { run });
-    const report = reportOf(
-      result,
-      present(compilation.model),
-      { ...explorerSpec(path, compilation, chosen), model },
-      uri,
-      compiled.diagnostics,
-    );
-    const dataFiles = compilation.input?.data?.files.flatMap((file) => [
-      resolve(dirname(path), file.path),
-      resolve(file.path),
-    ]);
-    print({ ...report, dataFiles });
-    return status.done;
-  } finally {
-    progress.clear();
-    interrupt.release();
-  }
+  using interrupt = new Interrupt();
+  using progress = new ProgressLine();
+  const options = {
+    // A model of a `.steps` spec can expect several failures.
+    continue: pair === undefined,
+    signal: interrupt.signal,
+    supervisor,
+    onProgress: (now: Progress) => progress.show(now),
+  };
+  const run = (each: Outline) => checkWithin(each, options, { workers });
+  const { result, compilation } = await decide(compiled, CHECKS, { run });
+  const report = reportOf(
+    result,
+    present(compilation.model),
+    { ...explorerSpec(path, compilation, chosen), model },
+    uri,
+    compiled.diagnostics,
+  );
+  const dataFiles = compilation.input?.data?.files.flatMap((file) => [
+    resolve(dirname(path), file.path),
+    resolve(file.path),
+  ]);
+  print({ ...report, dataFiles });
+  return status.done;
 }
 
 function print(report: CheckReport): void {

@@ -71,26 +71,22 @@ export async function runGrade(path: string, paths: readonly string[], flags: Gr
   if (output !== undefined) refuseOutput(output, REPORT, [path, ...submissions.map(({ file }) => file)]);
   const isColoured = command.format === "table" && output === undefined && styleFor(process.stdout) !== plain;
   const setup: GradeSetup = { path, text: lab.source.text, files: lab.resolved.files, isColoured };
-  const pool = new ProcessPool<GradeJob, Verdict>("grade", setup, { ...command, seconds: command.time });
+  using pool = new ProcessPool<GradeJob, Verdict>("grade", setup, { ...command, seconds: command.time });
   const interrupt = (): void => {
     pool.close();
     writeError(`${process.stderr.isTTY ? "\r\u001b[K" : ""}Interrupted, so the report is incomplete or missing.\n`);
     process.exit(status.incomplete);
   };
   process.once("SIGINT", interrupt).once("SIGTERM", interrupt);
-  try {
-    const grader: Grader = (job) => gradeIn(pool, job, command);
-    const checked = lab.hasSolution ? checkLab(lab, grader, command, answers.length > 0) : undefined;
-    const hasDetails = command.hints ?? submissions.length === 1;
-    const pending = submissions.map((submission) => gradeSubmission(submission, hasDetails, grader));
-    const seconds = await checked;
-    if (seconds !== undefined && answers.length === 0) return reportLab(path, seconds, command);
-    const rows = await report(path, submissions, pending, command);
-    if (rows.every((row) => row.status === "missing")) throw noAnswers(answers);
-    return rows.every((row) => row.status === "right") ? status.done : status.fails;
-  } finally {
-    pool.close();
-  }
+  const grader: Grader = (job) => gradeIn(pool, job, command);
+  const checked = lab.hasSolution ? checkLab(lab, grader, command, answers.length > 0) : undefined;
+  const hasDetails = command.hints ?? submissions.length === 1;
+  const pending = submissions.map((submission) => gradeSubmission(submission, hasDetails, grader));
+  const seconds = await checked;
+  if (seconds !== undefined && answers.length === 0) return reportLab(path, seconds, command);
+  const rows = await report(path, submissions, pending, command);
+  if (rows.every((row) => row.status === "missing")) throw noAnswers(answers);
+  return rows.every((row) => row.status === "right") ? status.done : status.fails;
 }
 
 /** Reads a lab, and prints its errors. */

@@ -67,18 +67,14 @@ export async function prepareMutate(setup: MutateSetup): Promise<JobRunner<Mutat
   return async ({ change, budget, seconds }, { memory }) => {
     const start = process.cpuUsage();
     const controller = new AbortController();
-    const timer = setInterval(() => {
+    using _timer = setInterval(() => {
       const { user, system } = process.cpuUsage(start);
       if ((user + system) / 1e6 > seconds) controller.abort();
     }, TICK_MS);
     const limits = { ...budget, signal: controller.signal, memory: Math.floor(memory * SEARCH_SHARE) };
-    try {
-      if (change === undefined) return await subject.checkOriginal(limits);
-      if ("baselines" in change) return await subject.checkMutant(change.mutant, change.baselines, limits);
-      const model = subject.modelOf?.(change.mutant);
-      return model === undefined ? NO_VERDICTS : await verdictsOf(model, change.claims, limits);
-    } finally {
-      clearInterval(timer);
-    }
+    if (change === undefined) return await subject.checkOriginal(limits);
+    if ("baselines" in change) return await subject.checkMutant(change.mutant, change.baselines, limits);
+    const model = subject.modelOf?.(change.mutant);
+    return model === undefined ? NO_VERDICTS : await verdictsOf(model, change.claims, limits);
   };
 }

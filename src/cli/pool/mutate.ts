@@ -46,55 +46,49 @@ export async function runMutate(path: string, command: MutateCommand): Promise<E
     return status.incomplete;
   }
 
-  const pool = startPool(setup, command);
-  const interrupt = new Interrupt();
+  using pool = startPool(setup, command);
+  using interrupt = new Interrupt();
   interrupt.signal.addEventListener("abort", () => pool.close());
-  const line = command.progress || process.stderr.isTTY ? new ThrottledLine() : undefined;
-  try {
-    if (line !== undefined) showPhase("checking the original");
-    const first = await pool.run({ budget: { maxStates: command.maxStates }, seconds: Number.POSITIVE_INFINITY });
-    const original = originalOf(first);
-    if (original.status === "wrong") throw wrongOriginal(path, original);
-    if (original.status !== "checked") {
-      writeError(`The original has no verdict, so there is no result: ${sanitize(original.reason)}.\n`);
-      return status.incomplete;
-    }
-    const { baselines } = original;
-    const { toFailure, rounds } = budgetsOf(baselines, plan.tla !== undefined, command.maxStates);
-    const seconds = command.time ?? Math.max(LEAST_SECONDS, FACTOR * first.seconds);
-    const ended: Tried[] = [];
-    const start = performance.now();
-    const showProgress = (describe: () => string): void => {
-      const elapsed = (performance.now() - start) / 1000;
-      if (line?.isDue(elapsed)) line.write(describe(), elapsed, true);
-    };
-    const tryMutant = async (mutant: Mutant): Promise<Tried> => {
-      const job = { change: { mutant, baselines }, budget: toFailure, seconds };
-      const outcome = outcomeOf(await pool.run(job, seconds + OVERTIME));
-      ended.push({ mutant, outcome });
-      showProgress(() => describeTotals(ended, mutants.length));
-      return { mutant, outcome };
-    };
-    const searchOn = async (mutant: Mutant, claims: readonly string[], budget: Budget): Promise<Verdicts> => {
-      const found = await pool.run({ change: { mutant, claims }, budget, seconds }, seconds + OVERTIME);
-      const place = `change ${mutants.indexOf(mutant) + 1} of ${mutants.length}`;
-      showProgress(() => `trying to break ${pluralize(claims.length, "more claim")}: ${place}`);
-      return found.kind === "done" ? (found.value as Verdicts) : NO_VERDICTS;
-    };
-    const tried = await Promise.all(mutants.map(tryMutant));
-    const unbroken = plan.isLab ? undefined : await findUnbroken(present(baselines[0]), tried, rounds, searchOn);
-    const report = { ...plan, baselines, tried, unbroken };
-    line?.clear();
-    const isJson = command.format === "json";
-    writeOut(isJson ? formatMutationJson(report) : formatMutationReport(report, styleFor(process.stdout)));
-    const totals = totalsOf(report.tried);
-    if (totals.unnoticed > 0) return status.fails;
-    return totals.undecided + totals["not checked"] > 0 || totals.noticed === 0 ? status.incomplete : status.done;
-  } finally {
-    line?.clear();
-    pool.close();
-    interrupt.release();
+  using line = command.progress || process.stderr.isTTY ? new ThrottledLine() : undefined;
+  if (line !== undefined) showPhase("checking the original");
+  const first = await pool.run({ budget: { maxStates: command.maxStates }, seconds: Number.POSITIVE_INFINITY });
+  const original = originalOf(first);
+  if (original.status === "wrong") throw wrongOriginal(path, original);
+  if (original.status !== "checked") {
+    writeError(`The original has no verdict, so there is no result: ${sanitize(original.reason)}.\n`);
+    return status.incomplete;
   }
+  const { baselines } = original;
+  const { toFailure, rounds } = budgetsOf(baselines, plan.tla !== undefined, command.maxStates);
+  const seconds = command.time ?? Math.max(LEAST_SECONDS, FACTOR * first.seconds);
+  const ended: Tried[] = [];
+  const start = performance.now();
+  const showProgress = (describe: () => string): void => {
+    const elapsed = (performance.now() - start) / 1000;
+    if (line?.isDue(elapsed)) line.write(describe(), elapsed, true);
+  };
+  const tryMutant = async (mutant: Mutant): Promise<Tried> => {
+    const job = { change: { mutant, baselines }, budget: toFailure, seconds };
+    const outcome = outcomeOf(await pool.run(job, seconds + OVERTIME));
+    ended.push({ mutant, outcome });
+    showProgress(() => describeTotals(ended, mutants.length));
+    return { mutant, outcome };
+  };
+  const searchOn = async (mutant: Mutant, claims: readonly string[], budget: Budget): Promise<Verdicts> => {
+    const found = await pool.run({ change: { mutant, claims }, budget, seconds }, seconds + OVERTIME);
+    const place = `change ${mutants.indexOf(mutant) + 1} of ${mutants.length}`;
+    showProgress(() => `trying to break ${pluralize(claims.length, "more claim")}: ${place}`);
+    return found.kind === "done" ? (found.value as Verdicts) : NO_VERDICTS;
+  };
+  const tried = await Promise.all(mutants.map(tryMutant));
+  const unbroken = plan.isLab ? undefined : await findUnbroken(present(baselines[0]), tried, rounds, searchOn);
+  const report = { ...plan, baselines, tried, unbroken };
+  line?.clear();
+  const isJson = command.format === "json";
+  writeOut(isJson ? formatMutationJson(report) : formatMutationReport(report, styleFor(process.stdout)));
+  const totals = totalsOf(report.tried);
+  if (totals.unnoticed > 0) return status.fails;
+  return totals.undecided + totals["not checked"] > 0 || totals.noticed === 0 ? status.incomplete : status.done;
 }
 
 /** The searches of `mutate` do not renumber, so that of the original would never end. */

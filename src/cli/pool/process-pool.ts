@@ -56,6 +56,10 @@ export class ProcessPool<Job, Result> {
     for (const each of this.#processes) each.kill();
   }
 
+  [Symbol.dispose](): void {
+    this.close();
+  }
+
   async #work(): Promise<void> {
     this.#running++;
     for (let task = this.#queue.shift(); task !== undefined; task = this.#queue.shift()) {

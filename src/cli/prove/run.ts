@@ -62,8 +62,8 @@ async function proveOrRefuse(
   command: ProveCommand,
 ): Promise<ProvedVersion | undefined> {
   const { claim: claims, every, constants, why, time: seconds } = command;
-  const interrupt = new Interrupt();
-  const line = command.progress || process.stderr.isTTY ? new ThrottledLine() : undefined;
+  using interrupt = new Interrupt();
+  using line = command.progress || process.stderr.isTTY ? new ThrottledLine() : undefined;
   if (line !== undefined) showPhase("preparing the proof");
   let shown = "";
   // Every change is shown, because the next one may be a minute away.
@@ -81,8 +81,5 @@ async function proveOrRefuse(
     if (!(error instanceof SpecError)) throw error;
     printDiagnostics(error, command.format);
     return undefined;
-  } finally {
-    line?.clear();
-    interrupt.release();
   }
 }

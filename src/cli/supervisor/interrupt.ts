@@ -13,6 +13,10 @@ export class Interrupt {
 
   release(): void {
     this.#release();
-    this.#heap.release();
+    this.#heap[Symbol.dispose]();
+  }
+
+  [Symbol.dispose](): void {
+    this.release();
   }
 }

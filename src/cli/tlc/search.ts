@@ -134,32 +134,28 @@ async function search(job: Job, phases: Phases): Promise<Searched> {
 async function searchOnce(job: Job, phases: Phases, seconds: number | undefined, listing?: Listing): Promise<Searched> {
   const { workers, switches, isTemporalAtEnd, isFirstOnly, isNewestFirst } = job.flags;
   send({ kind: "fallback", hasFallback: hasFallback(job, listing) });
-  const interrupt = new Interrupt();
+  using interrupt = new Interrupt();
   let actions: ActionCounts | undefined;
   const onActionCounts = (counts: ActionCounts): void => {
     actions = counts;
   };
-  try {
-    const options = {
-      ...(switches.has("-coverage") && { onActionCounts }),
-      continue: switches.has("-continue") && isFirstOnly,
-      listing,
-      // The flags have chosen the interpreter.
-      ...((listing || isNewestFirst) && { onSlowdown: () => {} }),
-      seconds,
-      signal: interrupt.signal,
-      onProgress: (now: Progress) => phases.follow(now),
-      onListed: (branches: number) => (phases.listed = branches),
-      onDecided: (found?: Untraced) => found && keepUntraced(job, found),
-      isTemporalAtEnd: isTemporalAtEnd || switches.has("-continue"),
-    };
-    const result = await withinHeapSize(job, (memory, interpreterMemory) =>
-      checkWithin(job.model, { ...options, interpreterMemory, endsAtDeadlock: true, supervisor }, { workers, memory }),
-    );
-    return { result, isInterrupted: interrupt.signal.aborted, listing, actions };
-  } finally {
-    interrupt.release();
-  }
+  const options = {
+    ...(switches.has("-coverage") && { onActionCounts }),
+    continue: switches.has("-continue") && isFirstOnly,
+    listing,
+    // The flags have chosen the interpreter.
+    ...((listing || isNewestFirst) && { onSlowdown: () => {} }),
+    seconds,
+    signal: interrupt.signal,
+    onProgress: (now: Progress) => phases.follow(now),
+    onListed: (branches: number) => (phases.listed = branches),
+    onDecided: (found?: Untraced) => found && keepUntraced(job, found),
+    isTemporalAtEnd: isTemporalAtEnd || switches.has("-continue"),
+  };
+  const result = await withinHeapSize(job, (memory, interpreterMemory) =>
+    checkWithin(job.model, { ...options, interpreterMemory, endsAtDeadlock: true, supervisor }, { workers, memory }),
+  );
+  return { result, isInterrupted: interrupt.signal.aborted, listing, actions };
 }
 
 /** Prints the verdict of a search that no failure has ended, and returns the exit status. */

@@ -68,7 +68,7 @@ function findForcedChoices({ states, loop }: Trace, model: Model): Choice[] {
     const withChoice = groupsByBranch.map((groups) => groups.filter((group) => forced.includes(group)));
     return choicesIn(state, withChoice, model);
   });
-  return choices.filter(({ groups }) => [...groups].some((group) => !taken.has(group)));
+  return choices.filter(({ groups }) => !groups.isSubsetOf(taken));
 }
 
 /** `groupsByBranch` has an entry for each branch that ends in a successor. */

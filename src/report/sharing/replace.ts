@@ -13,10 +13,6 @@ export function mapData<Data>(data: Data, replace: (value: unknown, key: string)
   return visit(data, "") as Data;
 }
 
-export function escapePattern(text: string): string {
-  return text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
-}
-
 /**
  * Returns a function that replaces paths in a text, but none in the middle of another path. It also finds them as a
  * string of TLA+ or JSON spells them.
@@ -31,7 +27,7 @@ export function pathReplacer(paths: ReadonlyMap<string, string>): (text: string)
   const all = new Map(spellings.flatMap((spell) => [...paths].map(([from, to]) => [spell(from), spell(to)] as const)));
   const longestFirst = [...all].sort(([one], [other]) => other.length - one.length);
   // A path that loses its last name must end there: `/a/log` is not the folder of `/a/logs/x`.
-  const choices = longestFirst.map(([from, to]) => escapePattern(from) + (/[\\/]/.test(to) ? "" : "(?![\\w-])"));
+  const choices = longestFirst.map(([from, to]) => RegExp.escape(from) + (/[\\/]/.test(to) ? "" : "(?![\\w-])"));
   const pattern = new RegExp(`(?<![\\w./\\\\-])(?:${choices.join("|")})`, "g");
   return (text) => text.replace(pattern, (path) => all.get(path) ?? path);
 }

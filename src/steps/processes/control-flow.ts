@@ -107,7 +107,7 @@ class FlowSolver implements ControlFlow {
 
   /** Follows a later iteration, unless it starts as the first did. Nested loops would take exponential time. */
   followAgain(body: ast.Block, from: Labels, first: Iteration): Iteration {
-    return [...from].every((label) => first.from.has(label)) ? first : this.followIteration(body, from);
+    return from.isSubsetOf(first.from) ? first : this.followIteration(body, from);
   }
 
   followIteration(body: ast.Block, from: Labels): Iteration {

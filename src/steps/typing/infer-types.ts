@@ -61,8 +61,7 @@ function inferAll(resolved: ResolvedSpec, numbers: GivenNumbers | undefined, has
   for (;;) {
     const { knownOptionals, lateOptionals, open, lateMaps } = t;
     const maps = nextLateMaps(t);
-    if ([...t.foundOpen].some((symbol) => !open.has(symbol)))
-      t = pass([], new Set([...open, ...t.foundOpen]), lateMaps);
+    if (!t.foundOpen.isSubsetOf(open)) t = pass([], open.union(t.foundOpen), lateMaps);
     else if (maps !== undefined) t = pass(knownOptionals, open, maps);
     else if (lateOptionals.length === 0 || t.diagnostics.some(isError)) break;
     else t = pass([...knownOptionals, ...lateOptionals], open, lateMaps);

@@ -38,7 +38,7 @@ function frozenVariables({ spec, evaluator, behaviour }: Machine): ReadonlySet<D
   const isIdle = (term: Term, guards: readonly Equation[]): boolean => {
     if (!is(term, "binary")) return is(term, "unary") && term.expr.operator === "unchanged";
     const target = part(term, term.expr.left);
-    if (![...evaluator.uses(target)].some((variable) => frozen.has(variable))) return false;
+    if (evaluator.uses(target).isDisjointFrom(frozen)) return false;
     return kept.valuesOf(term)?.every((value) => kept.isKept(target, value, { guards, initial })) === true;
   };
   const visit = (action: Term, guards: readonly Equation[], depth: number): void =>

@@ -170,7 +170,7 @@ class ConstantFlow {
 
   #isConstant(expr: Expr): boolean {
     const { free } = this.frame.summaryOf(expr);
-    return free !== undefined && [...free].every((number) => this.#known.has(number));
+    return free?.isSubsetOf(this.#known) ?? false;
   }
 
   #valueOf(expr: Expr): Value | undefined {

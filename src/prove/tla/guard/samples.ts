@@ -40,7 +40,7 @@ export class Samples {
     const starts = this.comparer.compareSteps(undefined);
     if (starts.length > 0) this.#frontier.set("", [...starts]);
     const end = workDone() + work;
-    for (let round = 0, idle = 0; round < ([...all].every((name) => agreed.has(name)) ? ROUNDS : MAX_ROUNDS); round++) {
+    for (let round = 0, idle = 0; round < (all.isSubsetOf(agreed) ? ROUNDS : MAX_ROUNDS); round++) {
       if (idle === MAX_IDLE_ROUNDS || (round >= MIN_ROUNDS && workDone() > end)) return;
       const { size } = this.#seen;
       this.#visit(this.#nextReachable());

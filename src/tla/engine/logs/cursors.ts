@@ -102,7 +102,7 @@ export function mainCursors(uses: readonly Cursor[]): Cursor[] {
   for (const use of uses) counts.set(use, (counts.get(use) ?? 0) + 1);
   const sorted = [...counts].sort(([one, a], [other, b]) => b - a || other.index() - one.index()).map(([each]) => each);
   const isRival = (one: Cursor, other: Cursor): boolean =>
-    one.records === other.records && [...one.variables].every((each) => other.variables.has(each));
+    one.records === other.records && one.variables.isSubsetOf(other.variables);
   return sorted.filter((cursor) => sorted.find((each) => isRival(each, cursor))?.text === cursor.text);
 }
 

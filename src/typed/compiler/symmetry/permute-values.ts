@@ -71,7 +71,7 @@ export class ValuePermuter {
   }
 
   hasMembers(type: Type): boolean {
-    return [...symmetricIn(type)].some((name) => this.#members.has(name));
+    return !symmetricIn(type).isDisjointFrom(this.#members);
   }
 
   /** Writes the code that updates the tables for a new permutation. Call this last: other code adds tables. */

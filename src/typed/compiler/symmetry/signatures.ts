@@ -96,7 +96,7 @@ class Signer {
   ) {}
 
   sign(place: Place, pushContext: () => void, peculiarities: Peculiarities = {}): void {
-    if (![...symmetricIn(place.type)].some((name) => this.firstMembers.has(name))) return;
+    if (symmetricIn(place.type).isDisjointFrom(this.firstMembers)) return;
     this.f.scoped(() => {
       pushContext();
       this.#signParts(place, this.f.pop("i32"), peculiarities);
