@@ -1,6 +1,6 @@
 import { present } from "../base/present.js";
-import { type Clock, mustYield, startClock } from "../check/clock.js";
-import type { InternalOptions } from "../check/options.js";
+import { type Clock, mustYield } from "../check/clock.js";
+import { type Options, type Request, type Session, startClockOf } from "../check/options.js";
 import { listRealFailures } from "../check/outcome/false-alarms.js";
 import type { Profile } from "../check/outcome/profile.js";
 import { shortestFailureIn, staysInside } from "../check/outcome/trace.js";
@@ -38,7 +38,9 @@ interface Entry extends Row {
 export class Agenda {
   readonly clock: Clock;
   /** What each search of the check inherits. */
-  readonly options: InternalOptions;
+  readonly options: Options;
+  readonly request: Request;
+  readonly session: Session;
   readonly facts: Facts;
   /** The work of the tasks by their roles. */
   readonly work = { first: 0, watching: 0, finding: 0, proving: 0 };
@@ -63,11 +65,11 @@ export class Agenda {
 
   constructor(
     readonly model: Outline,
-    readonly given: InternalOptions,
+    readonly given: Options,
     readonly account?: Account,
   ) {
-    const { onProvisional, onProfile } = given;
-    this.clock = startClock(given);
+    const { onProvisional, onProfile, onListed } = given.session;
+    this.clock = startClockOf(given);
     this.facts = {
       seemsEndless: false,
       isEndless: false,
@@ -80,17 +82,19 @@ export class Agenda {
     const keepProfile = (profile: Profile): void => {
       this.#profile = profile;
     };
-    this.options = {
-      ...given,
+    this.request = given.request;
+    this.session = {
+      ...given.session,
       ...yieldingToWalks(model, given, this.clock),
       onProvisional: onProvisional && ((result, seconds) => onProvisional(this.amend(result), seconds)),
       onProfile: onProfile && keepProfile,
       onListed: (branches, units) => {
-        given.onListed?.(branches, units);
+        onListed?.(branches, units);
         // Compiled code lists them without the meter.
         if (languageOf(model).evaluating) this.#countListing(Math.max(COSTS.unit * units, COSTS.initial * branches));
       },
     };
+    this.options = { ...given, session: this.session };
   }
 
   /** Each search for bugs lists the initial states again, so it also saves up for that. */
@@ -102,7 +106,7 @@ export class Agenda {
 
   /** False if the tasks have to leave the rest of the memory to the first search. */
   get hasSpareMemory(): boolean {
-    const { resident = () => 0, memory = Infinity, collectGarbage } = this.options;
+    const { resident = () => 0, memory = Infinity, collectGarbage } = this.session;
     const fits = (): boolean => resident() <= SHARE_OF_MEMORY * memory;
     if (fits()) return true;
     if (resident() <= this.#collected.until) return this.#collected.fits;
@@ -112,7 +116,7 @@ export class Agenda {
   }
 
   get isLasting(): boolean {
-    return this.work.first >= LASTING[languageOf(this.model).name] * (this.options.workers ?? 1);
+    return this.work.first >= LASTING[languageOf(this.model).name] * (this.session.workers ?? 1);
   }
 
   get isOver(): boolean {
@@ -149,14 +153,14 @@ export class Agenda {
         if (!entry.turns.isOver || entry.role !== "finding" || this.hasSpareMemory) continue;
         // The first search measures the process, and would count this garbage as in use.
         entry.task.release?.();
-        this.options.collectGarbage?.();
+        this.session.collectGarbage?.();
       }
     }
   }
 
   /** Returns the work of which the other tasks get their shares. Without a first search, that is one unit. */
   async #takeFirstTurn(): Promise<number> {
-    const isRestoring = this.options.from !== undefined && this.first === undefined;
+    const isRestoring = this.session.from !== undefined && this.first === undefined;
     const before = this.work.first;
     await this.#firstEntry?.turns.take();
     const work = this.work.first - before;
@@ -175,7 +179,7 @@ export class Agenda {
   async releaseOthers(): Promise<void> {
     await this.#closeOthers();
     for (const { task } of this.#entries) task.release?.();
-    if (this.work.finding > 0) this.options.collectGarbage?.();
+    if (this.work.finding > 0) this.session.collectGarbage?.();
   }
 
   async #closeOthers(): Promise<void> {
@@ -191,7 +195,7 @@ export class Agenda {
 
   /** Counts the time of some work for a row of the profile, except what the work books to other rows. */
   async time<T>(name: string, work: () => Promise<T>): Promise<T> {
-    if (this.given.onProfile === undefined) return work();
+    if (this.given.session.onProfile === undefined) return work();
     const start = this.clock.elapsed() - this.#booked;
     const done = await work();
     const seconds = this.clock.elapsed() - this.#booked - start;
@@ -204,7 +208,7 @@ export class Agenda {
   found(given: Find, finder: string): void {
     const find = this.model.passed ? withoutPassed(given, this.model.passed) : given;
     // A hunt has no other search that would report the gap.
-    if (find === undefined || !(this.options.hunt || listRealFailures(find, this.model))) return;
+    if (find === undefined || !(this.request.hunt || listRealFailures(find, this.model))) return;
     this.#finds.push(withFinder(find, finder));
     this.#finds.sort((one, other) => shortestFailureIn(one) - shortestFailureIn(other));
     this.facts.hasFailure = true;
@@ -214,7 +218,7 @@ export class Agenda {
   /** Returns the result of the whole check, and reports its profile. */
   conclude(result: CheckResult): CheckResult {
     const further = [...this.#seconds].map(([name, seconds]) => ({ name, seconds }));
-    if (this.#profile !== undefined) this.given.onProfile?.({ ...this.#profile, further });
+    if (this.#profile !== undefined) this.given.session.onProfile?.({ ...this.#profile, further });
     return this.amend(result);
   }
 
@@ -223,7 +227,7 @@ export class Agenda {
     const { isEndless, isDeciding, hasFailure, isShortened } = this.facts;
     if (share !== undefined) return hasFailure ? 0 : share;
     if (role === "watching") return Infinity;
-    if (hasFailure && !this.options.continue) return role === "proving" || !isShortened ? SHARES.afterFind : 0;
+    if (hasFailure && !this.request.continue) return role === "proving" || !isShortened ? SHARES.afterFind : 0;
     if (role === "proving" && (isDeciding || !isEndless || this.#total < SHORT)) return SHARES.proving;
     const finders = this.#entries.filter((each) => each.role === "finding" && !each.turns.isOver);
     const due = finders.filter((each) => each.isDue?.() !== false);
@@ -243,7 +247,7 @@ export class Agenda {
 
   /** A task has one worker. So that it gets its share of the time, its share of the work is divided by these. */
   get #workers(): number {
-    return this.first?.engine.name === "reference" ? 1 : (this.options.workers ?? 1);
+    return this.first?.engine.name === "reference" ? 1 : (this.session.workers ?? 1);
   }
 
   get #total(): number {
@@ -261,7 +265,7 @@ export class Agenda {
     if (this.ending !== undefined || entry.turns.isOver) return false;
     entry.credit = Math.min(entry.credit, entry.isDue?.() === false ? 0 : this.#shareOf(entry) * work);
     if (entry.credit <= 0) return false;
-    const { signal, deadline } = this.options;
+    const { signal, deadline } = this.session;
     return !signal?.aborted && this.clock.secondsLeft() !== 0 && !mustYield(deadline, this.first?.counts.states ?? 0);
   }
 
@@ -277,7 +281,7 @@ export class Agenda {
 
   #turnOf(entry: Entry, endTurn: () => Promise<void>): Turn {
     const agenda = this;
-    const signal = AbortSignal.any([this.#closing.signal, ...(this.options.signal ? [this.options.signal] : [])]);
+    const signal = AbortSignal.any([this.#closing.signal, ...(this.session.signal ? [this.session.signal] : [])]);
     return {
       get first() {
         return present(agenda.first);

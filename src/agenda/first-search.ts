@@ -41,7 +41,7 @@ export class FirstSearch implements Task {
         await agenda.releaseOthers();
         continue;
       }
-      agenda.options.onPause?.(pause);
+      agenda.session.onPause?.(pause);
       agenda.first = pause;
       await turn.spend(this.#countWork(pause));
       if (agenda.isClosed) return this.#giveWay(pause);
@@ -65,10 +65,10 @@ export class FirstSearch implements Task {
    * that, so its trace stays the same. But the work before a cut at `maxStates` can decide a status.
    */
   #weightOf({ engine, code, hasGraph }: PausedSearch): number {
-    const { model, options, work, facts } = this.#agenda;
+    const { model, request, work, facts } = this.#agenda;
     if (engine.name === "reference") return WEIGHTS.interpreted;
     if (languageOf(model).name === "steps") return WEIGHTS.compiled;
-    if (Number.isFinite(options.maxStates)) return WEIGHTS.interned;
+    if (Number.isFinite(request.maxStates)) return WEIGHTS.interned;
     if (code === undefined) return WEIGHTS.evaluated;
     // The searches for the bugs of an endless spec must not wait for many cheap steps.
     const mayBeEndless = work.first < SHORT || facts.seemsEndless;
@@ -78,21 +78,21 @@ export class FirstSearch implements Task {
 
   /** Another task has a result, or has thrown an error. */
   #giveWay({ save, profile }: PausedSearch): undefined {
-    const { ending, options } = this.#agenda;
+    const { ending, session } = this.#agenda;
     if (ending === undefined) return;
     // The searches that follow may be stopped. A resumed check then finds what the tasks have logged.
     save();
-    options.onProfile?.(profile());
+    session.onProfile?.(profile());
   }
 
   /** This follows the clock, so it must change nothing. */
   #reportKnown({ found, result, findGrowth }: PausedSearch): void {
-    const { options, clock } = this.#agenda;
-    if (options.onKnown === undefined) return;
+    const { session, clock } = this.#agenda;
+    if (session.onKnown === undefined) return;
     const [seconds, last] = [clock.elapsed(), this.#known];
     if (seconds < KNOWN.seconds || (found === last.found && seconds < KNOWN.growth * last.seconds)) return;
     this.#known = { seconds, found };
     const isLong = Math.min(1000 * seconds, processorTime() ?? Infinity) >= MEASURED_AFTER;
-    options.onKnown(this.#agenda.amend(withRemarks(result(), isLong ? findGrowth() : [])));
+    session.onKnown(this.#agenda.amend(withRemarks(result(), isLong ? findGrowth() : [])));
   }
 }

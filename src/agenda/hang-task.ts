@@ -22,36 +22,36 @@ const RENEWAL = 200_000_000;
 const WEIGHT = { beside: 3 / 2, alone: 16 };
 
 /** It is `alone` if the other searches for bugs have no claim or deadlock to find, but only errors. */
-export function companyOfHangs({ model, options }: Agenda): "alone" | "beside" {
-  const claims = simulatedClaims(model, selectClaims(model, options.claims));
+export function companyOfHangs({ model, request }: Agenda): "alone" | "beside" {
+  const claims = simulatedClaims(model, selectClaims(model, request.claims));
   return model.isDeadlockAllowed && claims.length === 0 ? "alone" : "beside";
 }
 
 export function seekHangs(agenda: Agenda): Task | undefined {
-  const { model, options, clock } = agenda;
+  const { model, request, session, clock } = agenda;
   const hasProperties = model.claims.some(({ kind }) => kind === "property");
-  if (!hasProperties || !options.maySeekBugs || options.induct || Number.isFinite(options.maxStates)) return undefined;
+  if (!hasProperties || !request.maySeekBugs || request.induct || Number.isFinite(request.maxStates)) return undefined;
   const isEvaluated = languageOf(model).evaluating !== undefined;
   const run = async (turn: Turn): Promise<undefined> => {
     const { facts, signal } = turn;
-    const isWanted = (): boolean => !signal.aborted && (options.continue === true || !facts.hasFailure);
-    const isUrgent = (): boolean => options.hunt || facts.isEndless || facts.seemsEndless;
+    const isWanted = (): boolean => !signal.aborted && (request.continue === true || !facts.hasFailure);
+    const isUrgent = (): boolean => request.hunt || facts.isEndless || facts.seemsEndless;
     const hasRoom = (): boolean => isUrgent() || agenda.hasSpareMemory;
     const pace = pacer();
-    let claims = hangClaims(model, options.claims);
+    let claims = hangClaims(model, request.claims);
     if (isEvaluated && claims.length > 0) await turn.until(() => isUrgent() || agenda.isLasting);
     for (let round = 0; claims.length > 0 && isWanted(); round++) {
       // It pays for its code in advance, so that a check which ends soon loses no time. A lasting one has saved that.
       if (round > 0 || !agenda.isLasting) await turn.spend(isEvaluated ? COSTS.interning : COSTS.compiling);
       if (!(await turn.until(() => !facts.isDeciding)) || !isWanted()) return;
       // A resumed check has other seeds.
-      const seed = mix(options.seed ?? 0, round + (options.from?.head.search.counts.states ?? 0));
+      const seed = mix(request.seed ?? 0, round + (session.from?.head.search.counts.states ?? 0));
       // A step that ends in an error may be enabled, so these runs never drop it.
       const search = new HangSearch({ ...model, passed: undefined }, claims, {
         seed,
-        signal: options.signal,
-        maxLength: options.maxDepth,
-        onFailure: options.onDecided,
+        signal: session.signal,
+        maxLength: request.maxDepth,
+        onFailure: session.onDecided,
       });
       while (!isEvaluated || search.work < RENEWAL) {
         if (search.isOver || !isWanted() || !hasRoom()) return;

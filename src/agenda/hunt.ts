@@ -1,11 +1,11 @@
 import { CallError, callError } from "../base/call-error.js";
 import { present } from "../base/present.js";
 import { headOf } from "../check/build-result.js";
-import { checkClaims } from "../check/check-claims.js";
-import { type Clock, startClock } from "../check/clock.js";
+import { searchToEnd } from "../check/check-claims.js";
+import type { Clock } from "../check/clock.js";
 import { hasEffects } from "../check/effects.js";
 import { searchBeside } from "../check/further/search-beside.js";
-import type { InternalOptions } from "../check/options.js";
+import { type Options, type Progress, startClockOf, withChanges } from "../check/options.js";
 import { claimOf } from "../check/outcome/claim-outcome.js";
 import { selectClaims } from "../check/select-claims.js";
 import { MAX_STEPS } from "../check/simulation/shorten-walk.js";
@@ -49,45 +49,47 @@ const INTERRUPTED = { kind: "interrupted" } as const;
 export const FOUND_ELSEWHERE = "found elsewhere";
 
 /** Seeks one violation, or with `continue` each distinct one. No claim holds in the result. */
-export async function hunt(spec: Outline, given: InternalOptions): Promise<CheckResult> {
-  const { bounded, keeper, from, induct, maxStates, why, onProfile, seed = 0 } = given;
+export async function hunt(spec: Outline, given: Options): Promise<CheckResult> {
+  const { request, role, session } = given;
+  const [{ bounded, induct, maxStates, why, seed = 0 }, { keeper, from, onProfile }] = [request, session];
   refuseInHunt({ bounded, keeper, from, induct, maxStates, why, onProfile });
-  const clock = startClock(given);
+  const clock = startClockOf(given);
   const language = languageOf(spec);
-  const deepest = Math.min(MAX_STEPS, given.maxDepth ?? Infinity);
-  const { model = spec, maxDepth = given.maxDepth } = language.evaluating?.withDepthBound(spec, deepest) ?? {};
+  const deepest = Math.min(MAX_STEPS, request.maxDepth ?? Infinity);
+  const { model = spec, maxDepth = request.maxDepth } = language.evaluating?.withDepthBound(spec, deepest) ?? {};
   if (hasEffects(model)) throw effectsInHunt(model);
   const engine = language.engine(model, []);
   const account = new HuntAccount(engine.system.transitions);
   const head = { ...headOf(engine), ...(model.tla?.pluscal && { pluscal: model.tla.pluscal }), seed: seed >>> 0 };
-  let result: CheckResult = { ...undecidedResult(model, given.claims, INTERRUPTED, 0), ...head, isHunt: true };
+  let result: CheckResult = { ...undecidedResult(model, request.claims, INTERRUPTED, 0), ...head, isHunt: true };
   const report = (activity: string): void =>
-    given.onProgress?.({ states: 0, steps: 0, depth: 0, queue: 0, seconds: clock.elapsed(), activity });
-  const options: InternalOptions = {
-    ...given,
-    ...{ maxDepth, maySeekBugs: true, workers: 1, onKnown: undefined, onRung: undefined },
-    onProgress: ({ activity = HUNTING, isShortening }) => report(isShortening ? activity : HUNTING),
-  };
+    session.onProgress?.({ states: 0, steps: 0, depth: 0, queue: 0, seconds: clock.elapsed(), activity });
+  const onProgress = ({ activity = HUNTING, isShortening }: Progress) => report(isShortening ? activity : HUNTING);
+  const options = withChanges(given, {
+    request: { maxDepth, maySeekBugs: true },
+    session: { workers: 1, onKnown: undefined, onRung: undefined, onProgress },
+  });
   const goesOn = (): boolean => {
     report(HUNTING);
-    given.onKnown?.(account.addTo(result));
+    session.onKnown?.(account.addTo(result));
     return cutOf(given, clock) === undefined;
   };
   for (let agenda = new Agenda(model, options, account); await seekFailure(agenda, goesOn);) {
     const { status, claims, faults, remarks } = agenda.conclude(result);
     const news = withoutPassed({ ...result, claims, faults }, passedIn(result));
     result = { ...result, status, claims, faults, remarks };
-    if (!given.continue || news === undefined || !goesOn()) break;
-    given.onGoingOn?.(news, spec);
+    if (!request.continue || news === undefined || !goesOn()) break;
+    session.onGoingOn?.(news, spec);
     const passed = passedIn(result);
     const names = claims.flatMap(({ status, name }) => (status === "not selected" ? [] : name));
     const rest = { claims: names.filter((name) => !passed.claims.includes(name)), seconds: clock.secondsLeft() };
     const turn = passed.claims.length + passed.errors.length;
-    agenda = new Agenda({ ...model, passed }, { ...options, ...rest, seed: mix(seed, turn) }, account);
+    const next = withChanges(options, { request: { ...rest, seed: mix(seed, turn) } });
+    agenda = new Agenda({ ...model, passed }, next, account);
   }
-  const isEndedByFind = result.status === "fails" && !given.continue;
+  const isEndedByFind = result.status === "fails" && !request.continue;
   const cut = isEndedByFind ? undefined : cutOf(given, clock);
-  const isExplained = !isEndedByFind && given.signal?.reason !== FOUND_ELSEWHERE && !given.isFurtherWorker;
+  const isExplained = !isEndedByFind && session.signal?.reason !== FOUND_ELSEWHERE && !role.isFurtherWorker;
   return account.addTo({ ...result, cut, seconds: clock.elapsed() }, { isExplained });
 }
 
@@ -109,7 +111,7 @@ async function seekFailure(agenda: Agenda, goesOn: () => boolean): Promise<boole
 /** The searches within bounds hardly depend on a seed, so only the first worker has them. */
 function listTasks(agenda: Agenda): readonly Row[] {
   const runs = new RandomRuns(agenda);
-  const ladder = agenda.options.isFurtherWorker ? undefined : climbLadder(agenda);
+  const ladder = agenda.options.role.isFurtherWorker ? undefined : climbLadder(agenda);
   const rarity: Task = {
     run: async (turn) => (await new RarityTask(agenda).run(turn)) ?? searchIfSmall(agenda, turn),
   };
@@ -127,23 +129,25 @@ function listTasks(agenda: Agenda): readonly Row[] {
  * a result, which ends the hunt, only if a complete search is short.
  */
 async function searchIfSmall(agenda: Agenda, { signal, facts, found }: Turn): Promise<CheckResult | undefined> {
-  const { model, options, clock } = agenda;
-  if (signal.aborted || facts.hasFailure || options.isFurtherWorker) return undefined;
-  const selected = selectClaims(model, options.claims);
+  const { model, options, request, clock } = agenda;
+  if (signal.aborted || facts.hasFailure || options.role.isFurtherWorker) return undefined;
+  const selected = selectClaims(model, request.claims);
   const properties = selected.filter((claim) => claimOf(claim, model).kind === "property");
   const claims = [...simulatedClaims(model, selected), ...properties].map((at) => claimOf(at, model).name);
   const apart = languageOf(model).evaluating?.apart(model) ?? model;
   const beside = { options, clock, isInPause: true };
-  const result = await searchBeside(checkClaims, apart, beside, { ...SMALL, claims, isVariant: true });
+  const own = { request: { ...SMALL, claims }, role: { isVariant: true } };
+  const result = await searchBeside(searchToEnd, apart, beside, own);
   const violated = result.claims.filter(({ status, trace }) => status === "fails" && trace !== undefined);
   const { faults } = result;
   if (violated.length + faults.length > 0) found({ claims: violated, faults, remarks: [] }, "a short search");
   return result.cut === undefined || result.cut.kind === "max-depth" ? result : undefined;
 }
 
-export function cutOf({ signal, seconds = 0 }: InternalOptions, clock: Clock): Cut | undefined {
+export function cutOf({ request, session }: Options, clock: Clock): Cut | undefined {
+  const { signal } = session;
   if (signal?.aborted) return { kind: signal.reason === "memory" ? "memory" : "interrupted" };
-  return clock.secondsLeft() === 0 ? { kind: "time", seconds } : undefined;
+  return clock.secondsLeft() === 0 ? { kind: "time", seconds: request.seconds ?? 0 } : undefined;
 }
 
 /** @throws CallError if one of these options, by their names, is given */

@@ -2,7 +2,7 @@ import { type Bounds, hasNumbers } from "../base/bounds.js";
 import { present } from "../base/present.js";
 import { PAST_CONSTRAINTS } from "../check/further/budgets.js";
 import { HangSearch, hangClaims } from "../check/hangs/hang-search.js";
-import { isLimited } from "../check/options.js";
+import { isLimited, withChanges } from "../check/options.js";
 import { claimOf } from "../check/outcome/claim-outcome.js";
 import { isUnrefutedInside } from "../check/outcome/grant-holds.js";
 import { undecidedResult } from "../check/undecided-result.js";
@@ -41,7 +41,7 @@ export class RisingLooks implements Task {
 
   async run(turn: Turn): Promise<undefined> {
     if (!this.#isAllowed) return;
-    let due = LOOKS.first * (this.agenda.options.workers ?? 1);
+    let due = LOOKS.first * (this.agenda.session.workers ?? 1);
     let spare = SPARE_LOOKS;
     let search: HangSearch | undefined;
     const isDue = (): boolean => (this.lassos.size > 0 || turn.work >= due) && !turn.facts.isDeciding && this.#isWanted;
@@ -74,8 +74,8 @@ export class RisingLooks implements Task {
 
   /** Returns a result if a rising loop violates a property inside the bounds. Their rung would never end. */
   async lookBeforeRung(bounds: Bounds): Promise<CheckResult | undefined> {
-    const { model, options, clock, facts } = this.agenda;
-    const open = undecidedResult(model, options.claims, { kind: "max-states", limit: 0 }, 0);
+    const { model, request, clock, facts } = this.agenda;
+    const open = undecidedResult(model, request.claims, { kind: "max-states", limit: 0 }, 0);
     await this.#lookPast(this.#within(bounds), open);
     return facts.isEndless ? { ...open, seconds: clock.totalSeconds() } : undefined;
   }
@@ -105,7 +105,8 @@ export class RisingLooks implements Task {
     // A variant drops each limit that follows one on numbers, so those stay only if some numbers keep their values.
     const unlimited = this.#within({ messages: bounds.messages, lists: bounds.lists });
     const hasAllNumbers = stampVariantOf(unlimited, claims)?.kept.length === 0;
-    const attempts = new Attempts(hasAllNumbers ? unlimited : model, { ...options, claims, maySeekBugs: true }, clock);
+    const own = withChanges(options, { request: { claims, maySeekBugs: true } });
+    const attempts = new Attempts(hasAllNumbers ? unlimited : model, own, clock);
     const { budget, effort } = PAST_CONSTRAINTS.small;
     const allowance = { budget: budget + result.counts.states, effort, continue: true };
     const trial = present(attempts.trials[0]);
@@ -124,7 +125,7 @@ export class RisingLooks implements Task {
   }
 
   #startAfter(model: Outline, { status, claims }: CheckResult): HangSearch | undefined {
-    if (status === "fails" && !this.agenda.options.continue) return undefined;
+    if (status === "fails" && !this.agenda.request.continue) return undefined;
     return this.#start(model, (claim) => claims[claim + 1]?.status === "undecided");
   }
 
@@ -137,21 +138,22 @@ export class RisingLooks implements Task {
   }
 
   get #isAllowed(): boolean {
-    const { options } = this.agenda;
-    return options.maySeekBugs === true && !isLimited(options);
+    const { request } = this.agenda;
+    return request.maySeekBugs === true && !isLimited(request);
   }
 
   get #isWanted(): boolean {
-    const { options, clock, facts } = this.agenda;
-    return (options.continue === true || !facts.hasFailure) && !options.signal?.aborted && clock.secondsLeft() !== 0;
+    const { request, session, clock, facts } = this.agenda;
+    return (request.continue === true || !facts.hasFailure) && !session.signal?.aborted && clock.secondsLeft() !== 0;
   }
 
   #start(model: Outline, isOpen: (claim: number) => boolean): HangSearch | undefined {
-    const { options } = this.agenda;
+    const { request, session } = this.agenda;
     const { bounding } = languageOf(model);
     if (bounding === undefined) return undefined;
-    const claims = hangClaims(model, options.claims).filter((at) => isOpen(at) && bounding.risingRule(model, [at]));
-    const { seed = 0, signal, onDecided: onFailure } = options;
+    const claims = hangClaims(model, request.claims).filter((at) => isOpen(at) && bounding.risingRule(model, [at]));
+    const { seed = 0 } = request;
+    const { signal, onDecided: onFailure } = session;
     const own = { seed, signal, onFailure, lassos: this.lassos, isRisingOnly: true };
     return claims.length > 0 ? new HangSearch(model, claims, own) : undefined;
   }

@@ -4,7 +4,7 @@ import type { Outline } from "../engine/outline.js";
 import type { CheckResult } from "../engine/result.js";
 import { withSwitches } from "./choose-engine.js";
 import { conclude, decide } from "./conclude.js";
-import type { InternalOptions } from "./options.js";
+import { type Options, withChanges } from "./options.js";
 import { type PreparedCheck, prepare } from "./prepare.js";
 import { planSearches } from "./reduce/partial-order.js";
 import { reducedCheck } from "./reduce/reduce.js";
@@ -17,16 +17,17 @@ import type { Searching } from "./running/pauses.js";
  * `--reduce` on a faulty protocol first searches few orders of steps, and then all of them for a shortest trace.
  */
 
-export async function* checkOnce(given: Outline, wanted: InternalOptions): Searching {
-  const { log, searchName } = wanted;
+export async function* checkOnce(given: Outline, wanted: Options): Searching {
+  const { request, role } = wanted;
+  const { log } = wanted.session;
   // A resumed check may know the result.
-  const known = log?.lookUp(wanted);
+  const known = log?.lookUp(request, role);
   if (known !== undefined) return known;
 
-  const saving = log?.savingOf(wanted);
+  const saving = log?.savingOf(role) ?? {};
   let result: CheckResult;
   try {
-    const { model, options } = settle(given, { ...wanted, ...saving });
+    const { model, options } = settle(given, withChanges(wanted, { session: saving }));
     // The plan yields the options of each search, and gets its result. Without partial orders, there is one.
     const plan = planSearches(model, options);
     let next = plan.next();
@@ -39,25 +40,21 @@ export async function* checkOnce(given: Outline, wanted: InternalOptions): Searc
     result = next.value;
   } catch (error) {
     // The reference interpreter has no checkpoints. Only the first search insists on them.
-    if (!searchName || saving?.keeper === undefined || asUnsupported(error) === undefined) throw error;
-    result = yield* checkOnce(given, { ...wanted, log: undefined });
+    if (!role.searchName || saving.keeper === undefined || asUnsupported(error) === undefined) throw error;
+    result = yield* checkOnce(given, withChanges(wanted, { session: { log: undefined } }));
   }
-  return log?.record(wanted, result) ?? result;
+  return log?.record(request, role, result) ?? result;
 }
 
 /** Applies the switches of shortcuts, and makes a bound of a constraint on the time. A cluster has neither. */
-function settle(model: Outline, wanted: InternalOptions): { model: Outline; options: InternalOptions } {
-  const { remote } = wanted;
-  if (remote !== undefined) {
-    const options = { ...wanted, engine: "generated", representatives: remote.representatives } as const;
-    return { model, options };
-  }
-  const options = withSwitches(wanted);
-  const bounded = options.engine === "reference" ? undefined : languageOf(model).evaluating?.withTimeBound(model);
-  return { model: bounded ?? model, options };
+function settle(model: Outline, wanted: Options): { model: Outline; options: Options } {
+  if (wanted.session.remote) return { model, options: withChanges(wanted, { request: { engine: "generated" } }) };
+  const request = withSwitches(wanted.request, wanted.session);
+  const bounded = request.engine === "reference" ? undefined : languageOf(model).evaluating?.withTimeBound(model);
+  return { model: bounded ?? model, options: { ...wanted, request } };
 }
 
-function prepareReduced(model: Outline, options: InternalOptions): PreparedCheck<unknown> {
-  const reduced = reducedCheck(engineFactoryOf(model, options.engine), model, options);
+function prepareReduced(model: Outline, options: Options): PreparedCheck<unknown> {
+  const reduced = reducedCheck(engineFactoryOf(model, options.request.engine), model, options);
   return prepare(reduced.make, reduced.model, options);
 }

@@ -15,11 +15,10 @@ import { Tracer } from "../search/cluster/trace.js";
 import type { SearchEvent } from "../search/packed/checkpoint.js";
 import type { Arrival } from "../search/path.js";
 import { examineVerdicts } from "./caveats.js";
-import { checkClaims } from "./check-claims.js";
-import { startClock } from "./clock.js";
+import { searchToEnd } from "./check-claims.js";
 import { decideAfterDeadlock } from "./further/after-deadlock.js";
 import type { RemoteSearches } from "./options/session.js";
-import type { CheckOptions, InternalOptions } from "./options.js";
+import { type CheckOptions, splitOptions, startClockOf } from "./options.js";
 import { ReplayedEvents } from "./replayed-events.js";
 import type { Search, SearchOptions } from "./search.js";
 import { searchedClaims, selectClaims } from "./select-claims.js";
@@ -63,9 +62,9 @@ export async function checkOnCluster(
     const search = new ClusterSearch(engine, limits, expander, () => begin(expander, isReduced));
     return { search, engine: { name: "generated", refused: undefined } };
   };
-  const options: InternalOptions = { ...given, remote: { startSearch, representatives, localMemory: LOCAL_MEMORY } };
-  const clock = startClock(options);
-  const searched = await checkClaims(model, options);
+  const options = splitOptions({ ...given, remote: { startSearch, representatives, localMemory: LOCAL_MEMORY } });
+  const clock = startClockOf(options);
+  const searched = await searchToEnd(model, options);
   const doubted = await examineVerdicts(searched, model, options, clock);
   return checkInRealTime(await decideAfterDeadlock(doubted, model, options, clock), model);
 }

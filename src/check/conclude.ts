@@ -9,7 +9,7 @@ import { examineFairness } from "./examine-fairness.js";
 import { growingVariables } from "./growth/growth.js";
 import { checkInductiveSteps } from "./induction.js";
 import { MemoryWatch } from "./memory-watch.js";
-import type { CheckOptions } from "./options.js";
+import type { Options } from "./options.js";
 import { violatedInSearch } from "./outcome/claim-outcome.js";
 import { withGapsOfFailures } from "./outcome/false-alarms.js";
 import { grantAcceptance } from "./outcome/grant-holds.js";
@@ -29,8 +29,10 @@ export interface DecidedCheck<S> extends ExploredCheck<S> {
 
 /** Checks the inductive steps, and determines what cut the check short. If nothing did, calls `onDecided`. */
 export async function decide<S>(check: ExploredCheck<S>): Promise<DecidedCheck<S>> {
-  const { options, engine, selected, progress, stop, search, engineUsed, searchResult, temporalOutcomes } = check;
-  const inductiveOptions = { ...options, isCompiled: engineUsed.name === "generated", stop };
+  const { request, session, engine, selected, progress, stop, search, searchResult, temporalOutcomes } = check;
+  const { workers, threads } = session;
+  const isCompiled = check.engineUsed.name === "generated";
+  const inductiveOptions = { induct: request.induct, workers, threads, isCompiled, stop };
   const outcomes = await checkInductiveSteps(temporalOutcomes, engine, searchResult, selected, inductiveOptions, () =>
     progress.report(search.counters, { queue: 0, activity: "checking an inductive step" }),
   );
@@ -39,11 +41,11 @@ export async function decide<S>(check: ExploredCheck<S>): Promise<DecidedCheck<S
   const isInterpreterFull = check.memory.wasFull && (end === "stopped" || end === "memory");
   const cut: Cut | undefined = isInterpreterFull
     ? { kind: "memory", limit: check.memory.limit }
-    : cutOf(end, options, { states: search.counters.states, failure });
+    : cutOf(end, check, { states: search.counters.states, failure });
   const unforced = await examineFairness(check);
-  options.onMemoryLimit?.(undefined);
+  session.onMemoryLimit?.(undefined);
   if (end !== "stopped") progress.announce(search.counters, "preparing the report");
-  if (cut === undefined) options.onDecided?.(violatedInSearch(engine, searchResult));
+  if (cut === undefined) session.onDecided?.(violatedInSearch(engine, searchResult));
   return { ...check, outcomes, cut, unforced };
 }
 
@@ -52,19 +54,19 @@ const MEMORY_FOR_CHOICES = 1.1;
 
 /** Builds the result with its traces, and reports the profile. */
 export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> {
-  const { make, model, options, claims, engine, clock, stop, search, engineUsed, searchResult } = check;
-  const memory = new MemoryWatch(options, options.memory && MEMORY_FOR_CHOICES * options.memory);
+  const { make, model, request, role, session, claims, engine, clock, stop, search, engineUsed, searchResult } = check;
+  const memory = new MemoryWatch(session, session.memory && MEMORY_FOR_CHOICES * session.memory);
   const stopChoices = (): boolean => {
     const activity = "finding the point of no return";
     if (check.progress.isDue(search.counters)) check.progress.report(search.counters, { activity });
     return stop() || memory.isFull();
   };
-  const choices = options.why ? await findPointsOfNoReturn(make(model, claims), searchResult, stopChoices) : NO_CHOICES;
+  const choices = request.why ? await findPointsOfNoReturn(make(model, claims), searchResult, stopChoices) : NO_CHOICES;
   const claimsDecided = clock.elapsed() - check.waited;
   const result = buildResult(engine, searchResult, {
     selected: check.selected,
-    hasNamedClaims: options.claims !== undefined,
-    isVariant: options.isVariant === true,
+    hasNamedClaims: request.claims !== undefined,
+    isVariant: role.isVariant === true,
     temporal: check.outcomes,
     unforced: check.unforced,
     cut: check.cut,
@@ -75,7 +77,7 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
   });
   const { prepared, lowering, searched, waited, notLowered } = check;
   const phases = { prepared, lowering, searched, claimsDecided, concluded: clock.elapsed() - waited };
-  options.onProfile?.({
+  session.onProfile?.({
     ...profileOf(engine, search, { engine: engineUsed.name, ...phases }),
     ...(notLowered !== undefined && { notLowered }),
   });
@@ -84,21 +86,22 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
   const whole = engine.conclude?.(result, { states, numbered, stop }, check.plan.reduction.isBroken) ?? result;
   const concluded = grantAcceptance(withGapsOfFailures(whole, model));
   const original = model.reduction?.original ?? model;
-  const mayOmit = concluded.status !== "fails" && !options.isVariant;
+  const mayOmit = concluded.status !== "fails" && !role.isVariant;
   const omissions = mayOmit ? listOmissions(original) : [];
   // A search that found no new state may have read only a part of its checkpoint.
-  const hasAdvanced = result.counts.states > (options.from?.head.search.counts.states ?? 0);
-  const mayShowGrowth = !options.isVariant && (hasAdvanced || result.cut?.kind === "max-states");
+  const hasAdvanced = result.counts.states > (session.from?.head.search.counts.states ?? 0);
+  const mayShowGrowth = !role.isVariant && (hasAdvanced || result.cut?.kind === "max-states");
   const growth = mayShowGrowth ? growingVariables(engine, searchResult, concluded) : [];
   return withRemarks(concluded, [...omissions, ...growth, ...check.slowdowns.notes]);
 }
 
 function cutOf(
   end: End | undefined,
-  options: CheckOptions,
+  { request, session }: Options,
   { states, failure = "" }: Pick<SearchCounters, "states" | "failure">,
 ): Cut | undefined {
-  const { maxStates, maxDepth, seconds, signal, memory, disk } = options;
+  const { maxStates, maxDepth, seconds } = request;
+  const { signal, memory, disk } = session;
   switch (end) {
     case "max-states":
       return { kind: end, limit: failure === WORK_EXHAUSTED ? states : (maxStates ?? 0) };

@@ -10,9 +10,9 @@ const ENDS = { stopped: "was stopped", memory: "ran out of memory", disk: "could
 
 /** Looks for forced branches. That changes no verdict. */
 export async function examineFairness<S>(check: ExploredCheck<S>): Promise<UnforcedCheck | undefined> {
-  const { model, options, progress, search, stop } = check;
+  const { model, role, progress, search, stop } = check;
   const { forced, outcomes, cut: earlierCut } = check.temporalOutcomes;
-  if (forced === undefined || !options.examinesFairness) return undefined;
+  if (forced === undefined || !role.examinesFairness) return undefined;
   const activity = "checking with weaker fairness";
   let cut = earlierCut;
   let refused: Unsupported | undefined;

@@ -11,14 +11,14 @@ import { DISABLED } from "./symmetry-reduction.js";
 
 /** Reports what a search lacks from its start. */
 export function reportLosses<S>(check: PreparedCheck<S>, plan: SearchPlan<S>, started: StartedSearch<S>): void {
-  const { model, options, slowdowns } = check;
+  const { model, session, slowdowns } = check;
   const { search, engine, refusedAt: span } = started;
   if (engine.refused !== undefined) {
     const slowdown = interpreterFor({ construct: engine.refused, span }, model);
     slowdowns.add({ ...slowdown, message: `${slowdown.message}, no disk and no checkpoints` });
   }
   const { types, unreduced = DISABLED } = plan.reduction.describe(search) ?? {};
-  const { workers = 1, wantedWorkers = 1 } = options;
+  const { workers = 1, wantedWorkers = 1 } = session;
   const messages = {
     symmetry: unreduced !== DISABLED && `symmetry reduction of ${types?.join(", ")} is off, ${unreduced}`,
     memoisation: plan.isUnmemoised && "the search starts again without memoisation, because a kept result was wrong",

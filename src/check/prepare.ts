@@ -2,9 +2,9 @@ import { requireWholeSteps } from "../base/whole-steps.js";
 import { languageOf } from "../engine/abi/language.js";
 import type { Engine, EngineFactory } from "../engine/engine.js";
 import type { Outline } from "../engine/outline.js";
-import { type Clock, startClock } from "./clock.js";
+import type { Clock } from "./clock.js";
 import { MemoryWatch } from "./memory-watch.js";
-import type { InternalOptions } from "./options.js";
+import { type Options, startClockOf } from "./options.js";
 import { watchFailures } from "./outcome/untraced.js";
 import { ProgressReporter } from "./progress.js";
 import type { StartSearch } from "./search.js";
@@ -14,10 +14,9 @@ import { refutable } from "./temporal/early-refutation.js";
 import { MappedInitialStates } from "./temporal/mapped-initial-states.js";
 
 /** A check before its first search. All of its searches share these members. */
-export interface PreparedCheck<S> {
+export interface PreparedCheck<S> extends Options {
   readonly make: EngineFactory<S>;
   readonly model: Outline;
-  readonly options: InternalOptions;
   /** All claims of the check, as indices into `Outline.claims`. */
   readonly selected: readonly number[];
   /** The selected claims that a search decides. */
@@ -38,34 +37,37 @@ export interface PreparedCheck<S> {
 }
 
 /** Starts the clock, selects the claims and makes their engine. */
-export function prepare<S>(make: EngineFactory<S>, model: Outline, options: InternalOptions): PreparedCheck<S> {
-  const clock = startClock(options);
-  const selected = selectClaims(model, options.claims);
-  refuseInductionWithMemory(model, selected, options.induct !== undefined);
-  if (options.induct !== undefined && languageOf(model).compiling === undefined)
+export function prepare<S>(make: EngineFactory<S>, model: Outline, options: Options): PreparedCheck<S> {
+  const { request, role, session } = options;
+  const clock = startClockOf(options);
+  const selected = selectClaims(model, request.claims);
+  refuseInductionWithMemory(model, selected, request.induct !== undefined);
+  if (request.induct !== undefined && languageOf(model).compiling === undefined)
     throw new RangeError("inductive steps are checked only for .steps specs, whose variables have types");
   const claims = searchedClaims(model, selected);
   const engine = make(model, claims);
-  watchFailures(engine, options.onDecided);
-  const slowdowns = new Slowdowns((note) => options.onSlowdown?.(note, model));
+  watchFailures(engine, session.onDecided);
+  const slowdowns = new Slowdowns((note) => session.onSlowdown?.(note, model));
   engine.reportSlowdowns?.(slowdowns.add);
-  const memory = new MemoryWatch(options);
-  const { signal, seconds = Number.POSITIVE_INFINITY } = options;
+  const memory = new MemoryWatch(session);
+  const { seconds = Number.POSITIVE_INFINITY } = request;
   return {
     memory,
     slowdowns,
     make,
     model,
-    options,
+    request,
+    role,
+    session,
     selected,
     claims,
     engine,
-    startElsewhere: options.remote?.startSearch,
+    startElsewhere: session.remote?.startSearch,
     initialStates: new MappedInitialStates(engine),
     toRefute: refutable(model, selected),
     clock,
-    progress: new ProgressReporter(options, clock),
-    stop: () => signal?.aborted === true || clock.elapsed() >= seconds || memory.isFull(),
+    progress: new ProgressReporter(session, clock),
+    stop: () => session.signal?.aborted === true || clock.elapsed() >= seconds || memory.isFull(),
   };
 }
 

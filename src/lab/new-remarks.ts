@@ -1,8 +1,8 @@
 /* Finds the remarks of a right answer that the solution does not have. They change no mark. */
 
 import { checkWithCaveats } from "../check/caveats.js";
-import { checkClaims } from "../check/check-claims.js";
-import type { CheckOptions } from "../check/options.js";
+import { searchToEnd } from "../check/check-claims.js";
+import { type CheckOptions, type Options, splitOptions, withChanges } from "../check/options.js";
 import { isGranted } from "../check/outcome/grant-holds.js";
 import { listRemarks, type Remark } from "../engine/remark.js";
 import type { CheckResult } from "../engine/result.js";
@@ -22,9 +22,9 @@ export async function findFurtherRemarks(
 ): Promise<readonly Remark[] | undefined> {
   const { claims, engine } = known;
   const hasLiveness = claims.some((claim) => ["property", "refines"].includes(claim.kind) && isGranted(claim));
-  const checkFirst = async (first: CheckOptions) =>
-    hasLiveness ? checkClaims(model, { ...first, engine: engine.name }) : known;
-  const whole = await checkWithCaveats(model, { ...options, continue: true }, checkFirst, checkClaims);
+  const checkFirst = async (first: Options) =>
+    hasLiveness ? searchToEnd(model, withChanges(first, { request: { engine: engine.name } })) : known;
+  const whole = await checkWithCaveats(model, splitOptions({ ...options, continue: true }), checkFirst);
   if (whole.cut !== undefined) return undefined;
   const noted = remarksOf({ claims, remarks: listRemarks("finding", known) }).map(({ message }) => message);
   return remarksOf(whole).filter((remark) => LEVELS[levelOf(remark)].qualifies && !noted.includes(remark.message));

@@ -4,7 +4,7 @@ import { FirstSearch } from "../../src/agenda/first-search.js";
 import type { Facts, Row, Task } from "../../src/agenda/task.js";
 import { SHORT, TURN } from "../../src/agenda/work.js";
 import { checkClaims } from "../../src/check/check-claims.js";
-import type { InternalOptions } from "../../src/check/options.js";
+import { type InternalOptions, splitOptions } from "../../src/check/options.js";
 import type { PausedSearch, Searching } from "../../src/check/running/pauses.js";
 import { undecidedResult } from "../../src/check/undecided-result.js";
 import { plain } from "../../src/report/style.js";
@@ -31,7 +31,7 @@ interface Scene {
 
 /** Runs the rows beside an imagined first search with four steps for each state. Returns its states at the end. */
 async function schedule(rows: readonly Row[], { facts, options, stride = 50_000 }: Scene = {}) {
-  const agenda = new Agenda(model, options ?? {});
+  const agenda = new Agenda(model, splitOptions(options ?? {}));
   Object.assign(agenda.facts, facts);
   let [states, isSaved, isLeft] = [0, false, false];
   async function* search(): Searching {

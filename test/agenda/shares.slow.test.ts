@@ -5,7 +5,7 @@ import { RandomRuns } from "../../src/agenda/runs/random-runs.js";
 import type { Facts } from "../../src/agenda/task.js";
 import { COSTS, SHORT, TURN, WEIGHTS } from "../../src/agenda/work.js";
 import { present } from "../../src/base/present.js";
-import type { InternalOptions } from "../../src/check/options.js";
+import { type InternalOptions, splitOptions } from "../../src/check/options.js";
 import type { Profile } from "../../src/check/outcome/profile.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { compileTla } from "../../src/languages/tla/index.js";
@@ -121,8 +121,8 @@ describe("a costly initial predicate", () => {
   });
 
   it("counts by its states if the meter has seen little", () => {
-    const agenda = new Agenda(withInit(2), {});
-    agenda.options.onListed?.(500_000, 0);
+    const agenda = new Agenda(withInit(2), splitOptions({}));
+    agenda.session.onListed?.(500_000, 0);
     expect(agenda.listing).toBe(500_000 * COSTS.initial);
   });
 });

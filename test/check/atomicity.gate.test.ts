@@ -2,9 +2,9 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/present.js";
 import { checkWithCaveats } from "../../src/check/caveats.js";
-import { checkClaims } from "../../src/check/check-claims.js";
+import { checkClaims, searchToEnd } from "../../src/check/check-claims.js";
 import { listUnmet } from "../../src/check/expectations.js";
-import type { InternalOptions } from "../../src/check/options.js";
+import { type InternalOptions, splitOptions } from "../../src/check/options.js";
 import { splitVariants } from "../../src/doubts/atomicity/split-variants.js";
 import { applyEdits } from "../../src/engine/crash-caveat.js";
 import { type CheckResult, check, compile } from "../../src/index.js";
@@ -169,10 +169,10 @@ describe("a claim that depends on an atomic step", () => {
     const { general, remarks, ...result } = byGroup(
       await checkWithCaveats(
         model,
-        limits,
+        splitOptions(limits),
         async () => first,
         async (variant, options) => {
-          const found = await checkClaims(variant, options);
+          const found = await searchToEnd(variant, options);
           cuts.push(found.cut?.kind);
           return found;
         },

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import { checkWithCaveats } from "../../src/check/caveats.js";
-import { checkClaims } from "../../src/check/check-claims.js";
-import type { CheckOptions } from "../../src/check/options.js";
+import { searchToEnd } from "../../src/check/check-claims.js";
+import { type CheckOptions, splitOptions } from "../../src/check/options.js";
 import type { CheckResult } from "../../src/engine/result.js";
 import { formatClaimLines } from "../../src/report/claims.js";
 import { plain } from "../../src/report/style.js";
@@ -182,12 +182,13 @@ process P(i in 1..12) {
   async function laterSearchesOf(text: string, options?: CheckOptions) {
     const model = modelOf(`spec S\n${text}`);
     const searches: (CheckResult & { readonly maxStates: number | undefined })[] = [];
-    const checkLater: typeof checkClaims = async (variant, given) => {
-      const found = await checkClaims(variant, given);
-      searches.push({ ...found, maxStates: given?.maxStates });
+    const checkLater: typeof searchToEnd = async (variant, given) => {
+      const found = await searchToEnd(variant, given);
+      searches.push({ ...found, maxStates: given.request.maxStates });
       return found;
     };
-    const result = await checkWithCaveats(model, { ...options }, (first) => checkClaims(model, first), checkLater);
+    const all = splitOptions({ ...options });
+    const result = await checkWithCaveats(model, all, (first) => searchToEnd(model, first), checkLater);
     return { result, searches };
   }
 

@@ -1,8 +1,8 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../src/base/present.js";
 import { checkWithCaveats } from "../../src/check/caveats.js";
-import { checkClaims } from "../../src/check/check-claims.js";
-import type { Check, InternalOptions } from "../../src/check/options.js";
+import { searchToEnd } from "../../src/check/check-claims.js";
+import { type Check, splitOptions } from "../../src/check/options.js";
 import { withoutNeedlessLabels } from "../../src/doubts/shared/needed-labels.js";
 import { findUndoneChanges } from "../../src/doubts/unseen-changes/undone-changes.js";
 import type { Model } from "../../src/steps/model.js";
@@ -17,13 +17,18 @@ const lines = (count: number, line: (at: number) => string) => upTo(count).map(l
 
 async function checkAndCount(model: Model, onVariant = () => {}) {
   const searches: { name: string; states: number }[] = [];
-  const checkVariant: Check = async (variant, options: InternalOptions) => {
+  const checkVariant: Check = async (variant, options) => {
     onVariant();
-    const found = await checkClaims(variant, options);
-    searches.push({ name: present(options.searchName), states: found.counts.states });
+    const found = await searchToEnd(variant, options);
+    searches.push({ name: present(options.role.searchName), states: found.counts.states });
     return found;
   };
-  const result = await checkWithCaveats(model, {}, (options) => checkClaims(model, options), checkVariant);
+  const result = await checkWithCaveats(
+    model,
+    splitOptions({}),
+    (options) => searchToEnd(model, options),
+    checkVariant,
+  );
   return {
     named: (start: string) => searches.filter(({ name }) => name.startsWith(start)),
     messages: (code: string) => byGroup(result).general.flatMap((each) => (each.code === code ? each.message : [])),

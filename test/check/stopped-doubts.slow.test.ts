@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { check } from "../../src/agenda/check.js";
 import { present } from "../../src/base/present.js";
 import { checkWithCaveats } from "../../src/check/caveats.js";
-import { checkClaims } from "../../src/check/check-claims.js";
-import type { InternalOptions } from "../../src/check/options.js";
+import { searchToEnd } from "../../src/check/check-claims.js";
+import { type InternalOptions, splitOptions } from "../../src/check/options.js";
 import { isUnfinished } from "../../src/check/outcome/unfinished.js";
 import type { Outline } from "../../src/engine/outline.js";
 import { REMARKS } from "../../src/engine/remark.js";
@@ -86,11 +86,11 @@ async function stopIn(search: number, text: string, states: number) {
     onProgress: (now) => search === 0 && now.states > states / 2 && controller.abort(),
   };
   let begun = 0;
-  const checkLater: typeof checkClaims = (variant, given) => {
+  const checkLater: typeof searchToEnd = (variant, given) => {
     if (++begun === search) controller.abort();
-    return checkClaims(variant, given);
+    return searchToEnd(variant, given);
   };
-  const result = await checkWithCaveats(model, options, (first) => checkClaims(model, first), checkLater);
+  const result = await checkWithCaveats(model, splitOptions(options), (first) => searchToEnd(model, first), checkLater);
   return controller.signal.aborted ? { result, saved } : undefined;
 }
 

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { present } from "../../src/base/present.js";
 import { startSearch } from "../../src/check/choose-engine.js";
-import type { CheckOptions } from "../../src/check/options.js";
+import { type CheckOptions, splitOptions } from "../../src/check/options.js";
 import type { SearchHead, Snapshot } from "../../src/search/packed/checkpoint.js";
 import { SavedNodes } from "../../src/search/packed/interned-nodes.js";
 import type { CompileOptions } from "../../src/steps/compilation.js";
@@ -25,7 +25,7 @@ async function run(model: Model, options: CheckOptions, expanded = Infinity) {
   const all = { ...options, keeper: { due: () => false, keep } };
   const result = await checkWith(interpret, model, all, (engine, limits, ...rest) => {
     const stop = (): boolean => started.search.counters.expanded >= expanded;
-    const started = startSearch(all, engine, { ...limits, stop }, ...rest);
+    const started = startSearch(splitOptions(all), engine, { ...limits, stop }, ...rest);
     return started;
   });
   return { ...result, saved, statuses: Object.fromEntries(result.claims.map(({ name, status }) => [name, status])) };

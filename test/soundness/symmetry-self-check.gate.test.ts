@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { startSearch } from "../../src/check/choose-engine.js";
+import { splitOptions } from "../../src/check/options.js";
 import type { EngineFactory } from "../../src/engine/engine.js";
 import { interpret } from "../../src/steps/engine.js";
 import type { Model } from "../../src/steps/model.js";
@@ -30,7 +31,9 @@ describe.each(["reference", "generated"] as const)("without the static rules, in
   const checked = async (text: string) => {
     const options = { engine, continue: true };
     const model = modelOf(specOf(`${declared}\n${text}`));
-    const { claims, symmetry } = await checkWith(credulous, model, options, (...all) => startSearch(options, ...all));
+    const { claims, symmetry } = await checkWith(credulous, model, options, (...all) =>
+      startSearch(splitOptions(options), ...all),
+    );
     return [claims.filter(({ status }) => status === "fails").map(({ name }) => name), symmetry?.unreduced];
   };
   const both = "invariant I: leader == none or leader == me  invariant J: leader != me";

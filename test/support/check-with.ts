@@ -1,6 +1,6 @@
 import { startReference } from "../../src/check/choose-engine.js";
 import { conclude, decide } from "../../src/check/conclude.js";
-import type { InternalOptions } from "../../src/check/options.js";
+import { type InternalOptions, splitOptions } from "../../src/check/options.js";
 import { prepare } from "../../src/check/prepare.js";
 import { reducedCheck } from "../../src/check/reduce/reduce.js";
 import { explore } from "../../src/check/restarts.js";
@@ -14,9 +14,10 @@ import type { CheckResult } from "../../src/engine/result.js";
 export async function checkWith<S>(
   make: EngineFactory<S>,
   model: Outline,
-  options: InternalOptions,
+  given: InternalOptions,
   begin: StartSearch<S> = (engine, limits) => startReference(engine, limits),
 ): Promise<CheckResult> {
+  const options = splitOptions(given);
   const reduced = reducedCheck(make, model, options);
   const explored = await runToEnd(explore({ ...prepare(reduced.make, reduced.model, options), startElsewhere: begin }));
   return conclude(await decide(explored));

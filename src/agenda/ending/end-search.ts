@@ -31,30 +31,30 @@ const GROWTH = 2;
 const WORK_PER_STATE = 16;
 
 /** Announces the violation that another task has found. After a budget for a shorter trace, it shows the best one. */
-export function endAtFailure({ model, options }: Agenda): Task | undefined {
-  if (!options.maySeekBugs || options.tested) return undefined;
+export function endAtFailure({ model, request, session }: Agenda): Task | undefined {
+  if (!request.maySeekBugs || request.tested) return undefined;
   const run = async (turn: Turn): Promise<CheckResult | undefined> => {
     const { facts } = turn;
     if (!(await turn.until(() => facts.hasFailure))) return undefined;
-    options.onProvisional?.(turn.report(turn.first.result()));
+    session.onProvisional?.(turn.report(turn.first.result()));
     // The news are only those of the task.
-    const news = () => turn.report(undecidedResult(model, options.claims, { kind: "interrupted" }, 0));
-    options.onInterim?.(news(), model);
+    const news = () => turn.report(undecidedResult(model, request.claims, { kind: "interrupted" }, 0));
+    session.onInterim?.(news(), model);
     facts.isShortened = shortestFailureIn(news()) <= SHORTENING.steps;
     const last = turn.work + SHORTENING.budget;
     if (!(await turn.until(() => turn.work >= last))) return undefined;
     facts.isShortened = true;
-    const mayEnd = !options.continue && !isLimited(options);
-    if (mayEnd) facts.isEndless ||= endlessVariantOf(model, options.claims) !== undefined;
-    if (!mayEnd || !facts.isEndless) options.onGoingOn?.(news(), model);
+    const mayEnd = !request.continue && !isLimited(request);
+    if (mayEnd) facts.isEndless ||= endlessVariantOf(model, request.claims) !== undefined;
+    if (!mayEnd || !facts.isEndless) session.onGoingOn?.(news(), model);
     return mayEnd && (await turn.until(() => facts.isEndless)) ? cutHere(turn.first.result()) : undefined;
   };
   return { run };
 }
 
 /** Under `continue`, an endless search would keep the other values of the constants from their turns. */
-export function endForOtherValues({ model, options }: Agenda): Task | undefined {
-  if (!options.hasOtherValues || !options.continue || options.tested || isLimited(options)) return undefined;
+export function endForOtherValues({ model, request }: Agenda): Task | undefined {
+  if (!request.hasOtherValues || !request.continue || request.tested || isLimited(request)) return undefined;
   const run = async (turn: Turn): Promise<CheckResult | undefined> => {
     const { facts } = turn;
     let [dueReach, isProved] = [0, undefined as boolean | undefined];
@@ -67,7 +67,7 @@ export function endForOtherValues({ model, options }: Agenda): Task | undefined 
       dueReach = GROWTH * turn.reach;
       const known = turn.first.result();
       if (!facts.hasFailure && known.status !== "fails") continue;
-      isProved ??= endlessVariantOf(model, options.claims) !== undefined;
+      isProved ??= endlessVariantOf(model, request.claims) !== undefined;
       if (isProved || facts.isEndless || facts.seemsEndless) return cutHere(known);
     }
     return undefined;
@@ -76,8 +76,8 @@ export function endForOtherValues({ model, options }: Agenda): Task | undefined 
 }
 
 /** A test continues after violations. It ends once traces have settled whether the model passes. */
-export function endAtAnswer({ model, options }: Agenda, attempts: Attempts): Task | undefined {
-  const { tested } = options;
+export function endAtAnswer({ model, request }: Agenda, attempts: Attempts): Task | undefined {
+  const { tested } = request;
   if (tested === undefined || languageOf(model).evaluating?.maySearchAgain(model) === false) return undefined;
   const needsGraph = (expected: Expectation): boolean =>
     expected.kind === "fails" && model.claims.some((claim) => claim.name === expected.claim && isTemporal(claim));
@@ -88,11 +88,11 @@ export function endAtAnswer({ model, options }: Agenda, attempts: Attempts): Tas
   const isEndless = async ({ facts, first }: Turn): Promise<boolean> => {
     if (facts.isEndless || !languageOf(model).unbounded(model).length) return facts.isEndless;
     const isFirst = walkers === undefined;
-    walkers ??= prepareWalkers(model, { ...options, claims: [] });
+    walkers ??= prepareWalkers(model, { ...request, claims: [] });
     const work = WORK_PER_STATE * Math.max(first.counts.states, FIRST_LOOK.states);
     const outlook = await finish(seekEndlessRun(walkers, { work, vain: work }, () => attempts.isStopped));
     if (outlook === "endless") return true;
-    return isFirst && endlessVariantOf(model, options.claims) !== undefined;
+    return isFirst && endlessVariantOf(model, request.claims) !== undefined;
   };
   const run = async (turn: Turn): Promise<CheckResult | undefined> => {
     const { facts } = turn;
@@ -117,9 +117,10 @@ export function endAtAnswer({ model, options }: Agenda, attempts: Attempts): Tas
 }
 
 /** Stops a check that is proved endless, unless the user has said how long it takes. Any other reports, and goes on. */
-export function endAtBudget({ model, options, facts }: Agenda): Task | undefined {
-  const { maySeekBugs, tested, seconds, keeper, from, bounded, endlessBudget = ENDLESS_BUDGET } = options;
-  const isPlanned = isLimited(options) || (seconds ?? keeper ?? from ?? bounded) !== undefined;
+export function endAtBudget({ model, request, session, facts }: Agenda): Task | undefined {
+  const { maySeekBugs, tested, seconds, bounded, endlessBudget = ENDLESS_BUDGET } = request;
+  const { keeper, from } = session;
+  const isPlanned = isLimited(request) || (seconds ?? keeper ?? from ?? bounded) !== undefined;
   if (!maySeekBugs || tested || isPlanned || facts.isCovered) return undefined;
   const run = async (turn: Turn): Promise<CheckResult | undefined> => {
     const resultSoFar = () => withRemarks(turn.first.result(), turn.first.findGrowth());
@@ -127,8 +128,8 @@ export function endAtBudget({ model, options, facts }: Agenda): Task | undefined
     const isDue = (): boolean =>
       turn.work >= endlessBudget && !facts.isDeciding && facts.hasFailure === facts.isShortened;
     if (!(await turn.until(isDue))) return undefined;
-    facts.isEndless ||= endlessVariantOf(model, options.claims) !== undefined;
-    if (!facts.isEndless && !facts.hasFailure) await options.onNoVerdict?.(turn.report(resultSoFar()), model);
+    facts.isEndless ||= endlessVariantOf(model, request.claims) !== undefined;
+    if (!facts.isEndless && !facts.hasFailure) await session.onNoVerdict?.(turn.report(resultSoFar()), model);
     if (!(await turn.until(() => facts.isEndless && isDue()))) return undefined;
     return { ...resultSoFar(), cut: { kind: "endless" } };
   };

@@ -13,10 +13,10 @@ import { listIdle } from "./findings.js";
 
 /** Runs one complete search by events, in place of all others. Returns undefined if its bounds cut nothing. */
 export async function checkByEvents(agenda: Agenda, bounds: Bounds): Promise<CheckResult | undefined> {
-  const { model, options, clock } = agenda;
+  const { model, options, request, session, clock } = agenda;
   const { late = Infinity, events = Infinity, deliveries = Infinity } = bounds;
-  if (options.engine === "reference") throw refusal("it needs the compiled engine");
-  if (Number.isFinite(options.maxDepth)) throw refusal("it has no limit on the depth");
+  if (request.engine === "reference") throw refusal("it needs the compiled engine");
+  if (Number.isFinite(request.maxDepth)) throw refusal("it has no limit on the depth");
   const search = new EventSearch(model, options, { late, events, deliveries });
   if (search.refusal) throw refusal(search.refusal);
   const pace = pacer();
@@ -24,7 +24,7 @@ export async function checkByEvents(agenda: Agenda, bounds: Bounds): Promise<Che
   while (!search.isOver && cut === undefined) {
     await search.advance();
     const { states, steps, depth } = search.running.search.counts;
-    options.onProgress?.({ states, steps, depth, queue: 0, seconds: clock.totalSeconds() });
+    session.onProgress?.({ states, steps, depth, queue: 0, seconds: clock.totalSeconds() });
     await pace();
     cut = search.isOver ? undefined : cutOf(agenda, states);
   }
@@ -32,12 +32,12 @@ export async function checkByEvents(agenda: Agenda, bounds: Bounds): Promise<Che
   if (search.isExhausted) cut = { kind: "memory" };
   const { byEvents = [], ...named } = search.bounded;
   const [rung] = byEvents;
-  const isComplete = cut === undefined && rung !== undefined && (!search.hasFailed || options.continue === true);
+  const isComplete = cut === undefined && rung !== undefined && (!search.hasFailed || request.continue === true);
   if (isComplete && Object.keys(rung.bounds).length === 0) {
-    options.onRung?.({ idle: bounds });
+    session.onRung?.({ idle: bounds });
     return undefined;
   }
-  const open = undecidedResult(model, options.claims, { kind: "interrupted" }, clock.totalSeconds());
+  const open = undecidedResult(model, request.claims, { kind: "interrupted" }, clock.totalSeconds());
   const reason = "only runs within bounds were searched";
   const witnessed = search.withWitnesses({
     ...open,
@@ -57,8 +57,9 @@ function refusal(reason: string): Error {
   return callError(INVALID_BOUNDS, `this check cannot search by events: ${reason}`);
 }
 
-function cutOf({ options, clock }: Agenda, states: number): Cut | undefined {
-  const { signal, seconds = 0, maxStates = Infinity, resident, memory = Infinity, collectGarbage } = options;
+function cutOf({ request, session, clock }: Agenda, states: number): Cut | undefined {
+  const { signal, resident, memory = Infinity, collectGarbage } = session;
+  const { seconds = 0, maxStates = Infinity } = request;
   if (signal?.aborted) return { kind: signal.reason === "memory" ? "memory" : "interrupted" };
   if (clock.secondsLeft() === 0) return { kind: "time", seconds };
   if (states >= maxStates) return { kind: "max-states", limit: maxStates };

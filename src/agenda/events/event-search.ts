@@ -1,5 +1,5 @@
 import { present } from "../../base/present.js";
-import type { InternalOptions } from "../../check/options.js";
+import type { Options } from "../../check/options.js";
 import { claimOf, claimResult, witnessOutcome } from "../../check/outcome/claim-outcome.js";
 import { confirmTruth, unconfirmed } from "../../check/outcome/confirm.js";
 import { describeRun } from "../../check/simulation/describe-walks.js";
@@ -45,11 +45,11 @@ export class EventSearch {
 
   constructor(
     readonly model: Outline,
-    readonly options: InternalOptions,
+    readonly options: Options,
     readonly plan: Plan,
   ) {
-    this.#hasSymmetry = options.symmetry;
-    this.#grace = new Grace(options.signal, options.seconds);
+    this.#hasSymmetry = options.request.symmetry;
+    this.#grace = new Grace(options.session.signal, options.request.seconds);
     this.#start();
   }
 
@@ -104,7 +104,7 @@ export class EventSearch {
   #start(): void {
     const { model, options, plan } = this;
     const decided = this.failures.claims.map(({ name }) => name);
-    const prepared = prepareEvents(model, { ...options, symmetry: this.#hasSymmetry }, decided);
+    const prepared = prepareEvents(model, { ...options.request, symmetry: this.#hasSymmetry }, decided);
     this.isOver = typeof prepared === "string";
     if (typeof prepared === "string") this.refusal = prepared;
     else {
@@ -124,10 +124,10 @@ export class EventSearch {
 
   async #addFailure(walker: InterpretedWalker<unknown>, prepared: PreparedEvents): Promise<void> {
     const described = describeRun(prepared.engine, walker, this.#grace);
-    const { claims, faults, remarks } = await keepFailures(prepared, this.options, () => finish(described));
+    const { claims, faults, remarks } = await keepFailures(prepared, this.options.session, () => finish(described));
     const earlier = this.failures;
     this.failures = { claims: [...earlier.claims, ...claims], faults, remarks: [...earlier.remarks, ...remarks] };
     this.isOver = true;
-    if (this.options.continue && faults.length === 0) this.#start();
+    if (this.options.request.continue && faults.length === 0) this.#start();
   }
 }

@@ -1,4 +1,4 @@
-import type { InternalOptions } from "../../check/options.js";
+import type { Request } from "../../check/options/request.js";
 import { claimOf } from "../../check/outcome/claim-outcome.js";
 import { searchedClaims, selectClaims } from "../../check/select-claims.js";
 import { walkedModelOf } from "../../check/simulation/properties.js";
@@ -19,15 +19,15 @@ export type PreparedEvents = Exclude<ReturnType<typeof prepareEvents>, string>;
  *
  * @param decided the claims to leave out
  */
-export function prepareEvents(given: Outline, options: InternalOptions, decided: readonly string[] = []) {
+export function prepareEvents(given: Outline, request: Request, decided: readonly string[] = []) {
   const language = languageOf(given);
-  const { model, partial, restate } = walkedModelOf(given, options.claims, MONITORED);
+  const { model, partial, restate } = walkedModelOf(given, request.claims, MONITORED);
   const isOpen = (claim: number): boolean => !decided.includes(claimOf(claim, model).name);
-  const selected = searchedClaims(model, selectClaims(model, options.claims)).filter(isOpen);
+  const selected = searchedClaims(model, selectClaims(model, request.claims)).filter(isOpen);
   const engine = language.engine(model, selected);
   // No inductive step is checked, so these claims are plain invariants.
   const ofPlain = language.engine({ ...model, claims: model.claims.map(asPlainInvariant) }, selected);
-  const reduction = reductionOf(language.engine, ofPlain, selected, { symmetry: options.symmetry });
+  const reduction = reductionOf(language.engine, ofPlain, selected, { symmetry: request.symmetry });
   const split = language.bounding?.splitSteps(ofPlain.model, reduction.engine.model, selected);
   if (split === undefined) return "it needs channels, and no `memory`";
   const { isReduced, symmetryNote } = reduction;

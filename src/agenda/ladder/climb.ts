@@ -1,9 +1,16 @@
 import type { Axis, Bounds } from "../../base/bounds.js";
 import { present } from "../../base/present.js";
-import { checkClaims } from "../../check/check-claims.js";
+import { searchToEnd } from "../../check/check-claims.js";
 import type { Clock } from "../../check/clock.js";
 import { searchBeside } from "../../check/further/search-beside.js";
-import type { Check, InternalOptions } from "../../check/options.js";
+import {
+  type Changes,
+  type Check,
+  type Options,
+  type Progress,
+  type Request,
+  withChanges,
+} from "../../check/options.js";
 import { isGranted, isUnrefutedInside } from "../../check/outcome/grant-holds.js";
 import { onlyFailures } from "../../check/outcome/untraced.js";
 import type { InPause } from "../../check/running/pauses.js";
@@ -22,7 +29,7 @@ const TINY = 60;
 export interface Ground {
   readonly model: Outline;
   readonly rungs: Rungs;
-  readonly options: InternalOptions;
+  readonly options: Options;
   readonly clock: Clock;
   /** True if the progress is that of another search. */
   readonly isBeside: boolean;
@@ -72,7 +79,8 @@ export class Climb {
     readonly variant?: StampVariant,
   ) {
     const { model, options, rungs } = ground;
-    const claims = (variant?.claims ?? selectClaims(model, options.claims)).map((at) => present(model.claims[at]));
+    const selected = variant?.claims ?? selectClaims(model, options.request.claims);
+    const claims = selected.map((at) => present(model.claims[at]));
     // Within bounds, a state may only seem to be a point of no return.
     this.#claims = claims.flatMap(({ kind, name }) => (kind === "always possible" ? [] : name));
     this.#rising = rungs.risingFrom(bounds);
@@ -135,35 +143,31 @@ export class Climb {
       await pause();
       return undefined;
     };
-    const own: InternalOptions = {
+    const request: Request = {
       claims: [...this.#claims, ...written.probes.values()],
       // Partial orders change how many messages are in flight.
       reduce: false,
-      workers: 1,
-      isVariant: true,
       isTemporalAtEnd: true,
       isTemporalOnlyIfComplete: true,
-      // A checkpoint belongs to the search of the spec itself.
-      log: undefined,
-      why: options.why,
-      onDecided: this.variant ? undefined : onlyFailures(options.onDecided),
-      ...(maxStates < (options.maxStates ?? Infinity) && { maxStates, continue: false }),
-      stepsPerTurn: TURN / weight,
+      why: options.request.why,
+      ...(maxStates < (options.request.maxStates ?? Infinity) && { maxStates, continue: false }),
     };
-    const { onProgress, ...silent } = options;
-    const checkInTurns: Check = (model, all) => checkClaims(model, all, takeTurns);
-    const search = (more: InternalOptions): Promise<CheckResult> =>
-      searchBeside(checkInTurns, written.model, { options: silent, clock, isInPause: true }, { ...own, ...more });
+    const { onProgress, onDecided } = options.session;
+    // A checkpoint belongs to the search of the spec itself.
+    const session = { workers: 1, log: undefined, onDecided: this.variant ? undefined : onlyFailures(onDecided) };
+    const beside = { options: withChanges(options, { session: { onProgress: undefined } }), clock, isInPause: true };
+    const checkInTurns: Check = (model, all) => searchToEnd(model, all, takeTurns);
+    const search = (own: Changes): Promise<CheckResult> => searchBeside(checkInTurns, written.model, beside, own);
     const mayBeTiny = !this.isSingle && (this.latest?.found.counts.states ?? 0) < TINY / 3;
-    const tiny = mayBeTiny
-      ? await search({ engine: "reference", maxStates: TINY, stepsPerTurn: undefined })
-      : undefined;
+    const ofTiny: Request = { ...request, engine: "reference", maxStates: TINY };
+    const tiny = mayBeTiny ? await search({ request: ofTiny, role: { isVariant: true }, session }) : undefined;
     if (tiny !== undefined) this.work += workOf(tiny.counts, weight * WEIGHTS.interpreted);
     if (tiny !== undefined && tiny.cut?.kind !== "max-states") return tiny;
     before = this.work + COSTS.compiling;
-    const showProgress: InternalOptions["onProgress"] = (now) =>
-      onProgress?.({ ...now, seconds: clock.totalSeconds() });
-    const found = await search(isBeside ? {} : { onProgress: showProgress });
+    const showProgress = (now: Progress) => onProgress?.({ ...now, seconds: clock.totalSeconds() });
+    const role = { isVariant: true, stepsPerTurn: TURN / weight };
+    const shown = isBeside ? session : { ...session, onProgress: showProgress };
+    const found = await search({ request, role, session: shown });
     this.work = before + workOf(found.counts, weight);
     return found;
   }

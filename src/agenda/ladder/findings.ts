@@ -1,7 +1,7 @@
 import { present } from "../../base/present.js";
 import { withCaveats } from "../../check/caveats.js";
-import { checkClaims } from "../../check/check-claims.js";
-import type { Check } from "../../check/options.js";
+import { searchToEnd } from "../../check/check-claims.js";
+import { type Check, withChanges } from "../../check/options.js";
 import { withoutRemarksOn } from "../../check/outcome/carry-remarks.js";
 import { statusOfClaims } from "../../check/outcome/grant-holds.js";
 import { languageOf } from "../../engine/abi/language.js";
@@ -35,9 +35,9 @@ export function withDoubtsWithin(
     return rungs?.within(given, { base, watched: [], probed: [] }).model ?? base;
   };
   // A copy of the spec that is compiled from its text lacks the bounds.
-  const checkCopy: Check = (copy, own) => checkClaims(addBounds(copy), own);
+  const checkCopy: Check = (copy, own) => searchToEnd(addBounds(copy), own);
   // The claims of these results hold within the bounds, so none of them may be reported.
-  const silent = { ...options, onProvisional: undefined, reduce: false };
+  const silent = withChanges(options, { request: { reduce: false }, session: { onProvisional: undefined } });
   return withCaveats(searched, addBounds(model), silent, clock, checkCopy);
 }
 

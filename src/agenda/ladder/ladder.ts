@@ -1,7 +1,7 @@
 import { type Bounds, hasNumbers, listAxes } from "../../base/bounds.js";
 import { present } from "../../base/present.js";
 import type { Clock } from "../../check/clock.js";
-import type { InternalOptions } from "../../check/options.js";
+import { type Options, type Session, withChanges } from "../../check/options.js";
 import { listFinders } from "../../check/outcome/trace.js";
 import { acceptsAnyTrace } from "../../check/test-answer.js";
 import { undecidedResult } from "../../check/undecided-result.js";
@@ -48,7 +48,7 @@ export class Ladder {
 
   constructor(
     readonly model: Outline,
-    readonly options: InternalOptions,
+    readonly options: Options,
     readonly clock: Clock,
   ) {}
 
@@ -87,13 +87,13 @@ export class Ladder {
     if (wanted === true) await this.close();
     // After a violation, only the usual check can say that the other claims hold.
     const { found, axes } = present(plain.latest);
-    const isUncut = plain.isSingle && this.options.continue && found.exact && !found.cut && axes.length === 0;
+    const isUncut = plain.isSingle && this.options.request.continue && found.exact && !found.cut && axes.length === 0;
     if (plain.end === "top" || this.isCovered || isUncut) return this.#giveWay(plain);
     return wanted === true ? this.#resultOf(plain) : this.#checkedPlain(plain);
   }
 
   #giveWay({ isSingle, latest }: Climb): undefined {
-    if (isSingle && latest && listAxes(latest.idle).length > 0) this.options.onRung?.({ idle: latest.idle });
+    if (isSingle && latest && listAxes(latest.idle).length > 0) this.options.session.onRung?.({ idle: latest.idle });
   }
 
   /** True if the variant has all claims, and no bound cuts it. */
@@ -149,18 +149,19 @@ export class Ladder {
     const { model, options, clock } = this;
     const rungs = languageOf(model).bounding?.rungs(model);
     if (rungs === undefined || Object.keys(rungs.lowest).length === 0) return undefined;
-    const isStopped = (): boolean => this.#isClosed || options.signal?.aborted === true;
-    const signal = Object.defineProperties({} as NonNullable<InternalOptions["signal"]>, {
+    const isStopped = (): boolean => this.#isClosed || options.session.signal?.aborted === true;
+    const signal = Object.defineProperties({} as NonNullable<Session["signal"]>, {
       aborted: { get: isStopped },
-      reason: { get: () => options.signal?.reason },
+      reason: { get: () => options.session.signal?.reason },
     });
     const onRung = (): void => {
-      options.onRung?.(this.#record());
+      options.session.onRung?.(this.#record());
       const climb = this.#plain ?? present(this.#renumbered);
-      if (!isBeside) options.onProvisional?.({ ...this.#resultOf(climb), cut: { kind: "interrupted" } });
+      if (!isBeside) options.session.onProvisional?.({ ...this.#resultOf(climb), cut: { kind: "interrupted" } });
     };
     const covered = () => (this.#coversClaims() ? this.#renumbered?.rung?.bounds : undefined);
-    this.#ground = { model, rungs, options: { ...options, signal }, clock, isBeside, onRung, covered };
+    const own = withChanges(options, { session: { signal } });
+    this.#ground = { model, rungs, options: own, clock, isBeside, onRung, covered };
     return this.#ground;
   }
 
@@ -187,7 +188,8 @@ export class Ladder {
   #variant() {
     const { model, options } = this;
     this.#hasSoughtVariant = true;
-    const variant = stampVariantOf(model, options.claims, "owners") ?? stampVariantOf(model, options.claims);
+    const variant =
+      stampVariantOf(model, options.request.claims, "owners") ?? stampVariantOf(model, options.request.claims);
     return variant?.real === model && variant.channels.length === 0 && !variant.addsMoves ? variant : undefined;
   }
 
@@ -240,7 +242,7 @@ export class Ladder {
     const { model, options, clock } = this;
     const { found, conditions } = present(climb.latest);
     const cut: Cut | undefined = found.cut;
-    const open = undecidedResult(model, options.claims, cut ?? { kind: "interrupted" }, clock.totalSeconds());
+    const open = undecidedResult(model, options.request.claims, cut ?? { kind: "interrupted" }, clock.totalSeconds());
     const claims = open.claims.map((claim, at): ClaimResult => {
       const own = found.claims[at];
       if (own !== undefined && !climb.variant && isViolated(own)) return { ...own, kind: claim.kind, within: [] };

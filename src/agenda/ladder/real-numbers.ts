@@ -1,6 +1,7 @@
 import { type Bounds, listAxes } from "../../base/bounds.js";
 import { joinList } from "../../base/diagnostic.js";
 import { contextOf, listQuestions } from "../../check/caveats.js";
+import { withChanges } from "../../check/options.js";
 import { NO_PLACE } from "../../engine/note.js";
 import { remarkOn, withRemarks } from "../../engine/remark.js";
 import type { Question } from "../../engine/remarks/doubt.js";
@@ -34,8 +35,8 @@ export class RealNumbers {
   ) {
     const { options, rungs } = ground;
     this.#budget = Math.max(FOR_WITNESSES, renumbered.counts.states);
-    const maxStates = Math.min(MAX_EXCESS * this.#budget, options.maxStates ?? Infinity);
-    const own = { options: { ...options, maxStates }, fixed: listAxes(bounds), isBeside: true };
+    const maxStates = Math.min(MAX_EXCESS * this.#budget, options.request.maxStates ?? Infinity);
+    const own = { options: withChanges(options, { request: { maxStates } }), fixed: listAxes(bounds), isBeside: true };
     const silent = { ...ground, ...own, onRung: () => {}, covered: () => undefined };
     this.climb = new Climb(silent, { ...rungs.lowest, ...bounds }, false);
   }

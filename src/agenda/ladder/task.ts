@@ -7,8 +7,8 @@ import { Ladder, RUN_IN_BOUNDS } from "./ladder.js";
 
 /** Climbs the ladder of bounds beside the first search. */
 export function climbLadder(agenda: Agenda): Task | undefined {
-  const { model, options, clock } = agenda;
-  if (!options.maySeekBugs || isLimited(options) || !languageOf(model).bounding || isLeftOut("ladder"))
+  const { model, options, request, clock } = agenda;
+  if (!request.maySeekBugs || isLimited(request) || !languageOf(model).bounding || isLeftOut("ladder"))
     return undefined;
   const ladder = new Ladder(model, options, clock);
   const run = async (turn: Turn): Promise<undefined> => {

@@ -1,5 +1,5 @@
 import { present } from "../../base/present.js";
-import type { InternalOptions } from "../../check/options.js";
+import type { Options } from "../../check/options.js";
 import { claimOf } from "../../check/outcome/claim-outcome.js";
 import { selectClaims } from "../../check/select-claims.js";
 import { describeRun } from "../../check/simulation/describe-walks.js";
@@ -34,7 +34,7 @@ export class RaritySearch {
   work = 0;
   isOver = false;
   readonly #given: Outline;
-  readonly #options: InternalOptions;
+  readonly #options: Options;
   readonly #account: Account | undefined;
   readonly #seed: number;
   #claims: readonly string[] | undefined;
@@ -42,13 +42,13 @@ export class RaritySearch {
   #rounds = 0;
   #running: { readonly prepared: Prepared; readonly ground: Ground; round: Round } | undefined;
 
-  constructor(given: Outline, options: InternalOptions, account?: Account) {
+  constructor(given: Outline, options: Options, account?: Account) {
     this.#given = given;
     this.#account = account;
     this.#options = options;
     // A resumed check has other seeds.
-    this.#seed = mix(options.seed ?? 0, options.from?.head.search.counts.states ?? 0);
-    this.#claims = options.claims;
+    this.#seed = mix(options.request.seed ?? 0, options.session.from?.head.search.counts.states ?? 0);
+    this.#claims = options.request.claims;
     this.#code = languageOf(given).evaluating ? "interned" : "compiled";
   }
 
@@ -97,7 +97,7 @@ export class RaritySearch {
   #nextRound(ground: Ground): Round {
     const number = this.#rounds++;
     // A longer run could not be shortened, and its replay would take unbounded memory.
-    const maxDepth = Math.min(MAX_STEPS, this.#options.maxDepth ?? Infinity);
+    const maxDepth = Math.min(MAX_STEPS, this.#options.request.maxDepth ?? Infinity);
     return new Round(ground, mix(this.#seed, number), number, maxDepth);
   }
 
@@ -108,12 +108,13 @@ export class RaritySearch {
   }
 
   async #describe({ model, claims, restate }: Prepared, ground: Ground, { run }: Round, seconds: number) {
-    const { signal, engine: name } = this.#options;
+    const { signal } = this.#options.session;
+    const { engine: name } = this.#options.request;
     const engine = engineFactoryOf(model, name)(model, claims);
     const walker = await finish(metered(ground, confirmRun(engine, ground, run)));
     if (!walker) return void this.#giveUpCode();
     const described = describeRun(engine, walker, new Grace(signal, seconds), { ground, run });
-    const find = await keepFailures({ engine, restate }, this.#options, () => finish(described));
+    const find = await keepFailures({ engine, restate }, this.#options.session, () => finish(described));
     this.#goOnAfter(find);
     return find;
   }
@@ -123,7 +124,8 @@ export class RaritySearch {
     const names = selectClaims(this.#given, this.#claims).map((claim) => claimOf(claim, this.#given).name);
     this.#claims = names.filter((name) => claims.every((each) => each.name !== name));
     this.#running = undefined;
-    this.isOver = !this.#options.continue || faults.length > 0 || claims.some(({ kind }) => kind === "deadlock");
+    this.isOver =
+      !this.#options.request.continue || faults.length > 0 || claims.some(({ kind }) => kind === "deadlock");
   }
 }
 

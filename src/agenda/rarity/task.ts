@@ -20,15 +20,15 @@ export class RarityTask implements Task {
   #searches: readonly RaritySearch[] | undefined;
 
   constructor(agenda: Agenda) {
-    const { options } = agenda;
+    const { request } = agenda;
     this.#agenda = agenda;
-    this.#isAllowed = options.maySeekBugs === true && options.induct === undefined && !isLeftOut("rarity");
+    this.#isAllowed = request.maySeekBugs === true && request.induct === undefined && !isLeftOut("rarity");
   }
 
   async run(turn: Turn): Promise<undefined> {
     const { facts, signal } = turn;
     const agenda = this.#agenda;
-    const { maxStates, continue: mayContinue, hunt } = agenda.options;
+    const { maxStates, continue: mayContinue, hunt } = agenda.request;
     if (!this.#isAllowed || Number.isFinite(maxStates)) return;
     // Its code is costly to start, so a finite search of a few seconds goes without.
     if (!(await turn.until(() => hunt || facts.isEndless || facts.seemsEndless || agenda.isLasting))) return;
@@ -43,18 +43,18 @@ export class RarityTask implements Task {
 
   /** Gives the search its share of a first search that `maxStates` has cut off. */
   async searchAfterCut({ cut, status, exact }: CheckResult): Promise<void> {
-    const { options, clock, work, listing, isLasting, facts } = this.#agenda;
-    const isCut = Number.isFinite(options.maxStates) && cut?.kind === "max-states" && !exact;
+    const { request, session, clock, work, listing, isLasting, facts } = this.#agenda;
+    const isCut = Number.isFinite(request.maxStates) && cut?.kind === "max-states" && !exact;
     if (!this.#isAllowed || !isCut || status !== "incomplete" || !isLasting || facts.hasFailure) return;
     const share = SHARES.lasting * work.first - listing;
-    await this.#search(share, () => !options.signal?.aborted && clock.secondsLeft() !== 0);
+    await this.#search(share, () => !session.signal?.aborted && clock.secondsLeft() !== 0);
   }
 
   /** Does about this much work, and returns how much. */
   async #search(most: number, isWanted: () => boolean): Promise<number> {
     const agenda = this.#agenda;
-    const { model, options } = agenda;
-    this.#searches ??= listModels(model, options.claims).map((each) => new RaritySearch(each, options, agenda.account));
+    const { model, options, request } = agenda;
+    this.#searches ??= listModels(model, request.claims).map((each) => new RaritySearch(each, options, agenda.account));
     const pace = pacer();
     let done = 0;
     while (done < most && isWanted()) {

@@ -1,7 +1,7 @@
-import { checkClaims } from "../../check/check-claims.js";
+import { searchToEnd } from "../../check/check-claims.js";
 import type { Clock } from "../../check/clock.js";
 import { type Beside, searchBeside } from "../../check/further/search-beside.js";
-import type { Check, InternalOptions } from "../../check/options.js";
+import type { Check, Options, Request, Role, Session } from "../../check/options.js";
 import { claimOf } from "../../check/outcome/claim-outcome.js";
 import type { InPause, PausedSearch, SearchSize } from "../../check/running/pauses.js";
 import { asUnsupported } from "../../engine/abi/unsupported.js";
@@ -14,7 +14,7 @@ type RealSearch = SearchSize & Pick<PausedSearch, "log">;
 
 /** What one attempt may do. */
 export type Allowance = Pick<Stage, "budget" | "effort" | "isProofLast"> &
-  Pick<InternalOptions, "continue" | "seconds" | "signal" | "stepsPerTurn"> & { readonly inPause?: InPause };
+  Pick<Request & Role & Session, "continue" | "seconds" | "signal" | "stepsPerTurn"> & { readonly inPause?: InPause };
 
 /** For each state of a budget. A deep and narrow search has a collection or another number that grows. */
 const PER_STATE = { steps: 16, depth: 1 / 4 };
@@ -38,17 +38,17 @@ export class Attempts {
 
   constructor(
     readonly model: Outline,
-    readonly options: InternalOptions,
+    readonly options: Options,
     readonly clock: Clock,
   ) {}
 
   get trials(): readonly Trial[] {
-    this.#trials ??= listRows(this.model, this.options.claims).map((row) => new Trial(row));
+    this.#trials ??= listRows(this.model, this.options.request.claims).map((row) => new Trial(row));
     return this.#trials;
   }
 
   get isStopped(): boolean {
-    return this.options.signal?.aborted === true || this.clock.secondsLeft() === 0;
+    return this.options.session.signal?.aborted === true || this.clock.secondsLeft() === 0;
   }
 
   /** Returns undefined unless the spec is shown to be endless. `size`: that of the real search. */
@@ -78,7 +78,7 @@ export class Attempts {
   /** The shortest lasso of the last attempt may let a number catch up for ever, and hide a real one. */
   async seekExactLassos(trial: Trial, size: SearchSize, allowance: Allowance): Promise<void> {
     const { last } = trial;
-    if (!this.options.maySeekBugs || !last?.found.claims.some(({ trace }) => trace?.loop)) return;
+    if (!this.options.request.maySeekBugs || !last?.found.claims.some(({ trace }) => trace?.loop)) return;
     const model = last.variant.withoutGuesses?.();
     const unlogged = { engine: size.engine, counts: size.counts };
     if (model) await this.search(trial, { ...last.variant, model }, unlogged, { ...allowance, continue: true });
@@ -88,7 +88,7 @@ export class Attempts {
     trial: Trial,
     variant: StampVariant | undefined,
     size: RealSearch,
-    { budget, effort, isProofLast, inPause, ...own }: Allowance,
+    { budget, effort, isProofLast, inPause, signal, stepsPerTurn, ...own }: Allowance,
   ): Promise<Renumbered | undefined> {
     const { model, options } = this;
     const { name } = trial.row;
@@ -98,26 +98,29 @@ export class Attempts {
       const maxSteps = PER_STATE.steps * budget;
       // The gaps count when the verdicts are joined.
       const searched = variant.model.misreadings ? { ...variant.model, misreadings: [] } : variant.model;
-      const check: Check = (each, all) => checkClaims(each, all, inPause);
+      const check: Check = (each, all) => searchToEnd(each, all, inPause);
+      const deadline = options.session.deadline && { ...options.session.deadline, counts: size.counts };
       const search = () =>
         searchBeside(check, searched, this.#besideOf(size), {
-          ...ofVariant(size),
-          claims: variant.claims.map((claim) => claimOf(claim, model).name),
-          ...own,
-          reduce: false,
-          examinesFairness: true,
-          maxStates: budget,
-          maxSteps,
-          maxDepth: Math.ceil(PER_STATE.depth * budget),
-          // Only a complete graph can show that a property holds.
-          isTemporalOnlyIfComplete: true,
-          isTemporalAtEnd: true,
-          deadline: options.deadline && { ...options.deadline, counts: size.counts },
+          request: {
+            engine: size.engine.name,
+            claims: variant.claims.map((claim) => claimOf(claim, model).name),
+            ...own,
+            reduce: false,
+            maxStates: budget,
+            maxSteps,
+            maxDepth: Math.ceil(PER_STATE.depth * budget),
+            // Only a complete graph can show that a property holds.
+            isTemporalOnlyIfComplete: true,
+            isTemporalAtEnd: true,
+          },
+          role: { isVariant: true, examinesFairness: true, stepsPerTurn },
+          session: { workers: 1, deadline, ...(signal && { signal }) },
         }).then((found) => withCutAtSteps(found, maxSteps));
       const isFiner = trial.isFiner || variant !== trial.variant;
       const logged = `${isFiner ? "finer " : ""}${name} within ${budget}`;
       const found = await (size.log?.runInPause(logged, search, own.seconds) ?? search());
-      if (!found.exact) options.collectGarbage?.();
+      if (!found.exact) options.session.collectGarbage?.();
       for (const claim of found.claims) if (claim.trace?.loop) this.lassos.add(claim);
       const growing = isProofLast && !isComplete(found) ? undefined : variant.proveEndless(effort);
       return growing && { name, budget, variant, found, growing };
@@ -130,19 +133,17 @@ export class Attempts {
 
   /** Searches the first states of the spec itself. */
   searchStart(size: SearchSize, maxStates: number, needsTraces: boolean): Promise<CheckResult> {
-    const { engine, why } = this.options;
-    const needsTrial = size.engine.refused !== undefined;
-    const own = { engine, why, maxStates, needsTrial, isTemporalOnlyIfComplete: !needsTraces };
-    return searchBeside(checkClaims, this.model, this.#besideOf(size), { ...ofVariant(size), ...own });
+    const { engine, why } = this.options.request;
+    return searchBeside(searchToEnd, this.model, this.#besideOf(size), {
+      request: { engine, why, maxStates, isTemporalOnlyIfComplete: !needsTraces },
+      role: { isVariant: true, needsTrial: size.engine.refused !== undefined },
+      session: { workers: 1 },
+    });
   }
 
   #besideOf(size: SearchSize): Beside {
     return { options: this.options, clock: this.clock, size, activity: "checking with renumbering", isInPause: true };
   }
-}
-
-function ofVariant({ engine }: SearchSize): InternalOptions {
-  return { engine: engine.name, workers: 1, isVariant: true };
 }
 
 /** Too many steps stop a search as a time limit does. But more time would not help. */

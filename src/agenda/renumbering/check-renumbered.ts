@@ -27,7 +27,7 @@ export async function withRenumbering(first: CheckResult, attempts: Attempts): P
   // The real search may have found the last witness since.
   if (partial !== undefined && first.status === "incomplete" && !leavesOpen(first, partial))
     return withDoubts(first, partial, attempts);
-  return isLimited(attempts.options) ? first : decideBeyondConstraints(first, attempts);
+  return isLimited(attempts.options.request) ? first : decideBeyondConstraints(first, attempts);
 }
 
 /** The first row may show that a verdict needs no constraint. The others are tried only for a claim that has none. */
@@ -46,11 +46,11 @@ async function decideBeyondConstraints(first: CheckResult, attempts: Attempts): 
       .filter(({ status }, at) => status === "undecided" && variant.claims.includes(at - 1))
       .map(({ name }) => name);
     if (undecided.length === 0 && row > 0) continue;
-    if (first.status === "fails" && !(options.continue && undecided.length > 0)) continue;
+    if (first.status === "fails" && !(options.request.continue && undecided.length > 0)) continue;
 
     const unfinished = withUnfinished(first, SEARCH, undecided);
-    options.onProvisional?.(unfinished);
-    await options.reclaimMemory?.();
+    options.session.onProvisional?.(unfinished);
+    await options.session.reclaimMemory?.();
     const limits = row === 0 && undecided.length > 0 ? { ...LARGE, budget: LARGE.budget + counts.states } : small;
     const renumbered = await attempts.searchVariant(trial, first, { ...limits, continue: true });
     if (renumbered !== undefined && isComplete(renumbered.found) && listGained(first, renumbered).length > 0)

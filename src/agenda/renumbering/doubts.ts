@@ -1,7 +1,7 @@
 import { contextOf, listQuestions } from "../../check/caveats.js";
-import { checkClaims } from "../../check/check-claims.js";
+import { searchToEnd } from "../../check/check-claims.js";
 import { answerAll } from "../../check/further/variant-search.js";
-import type { Check, InternalOptions } from "../../check/options.js";
+import { type Check, withChanges } from "../../check/options.js";
 import { listHolding } from "../../check/outcome/assumed.js";
 import { isGranted } from "../../check/outcome/grant-holds.js";
 import { languageOf } from "../../engine/abi/language.js";
@@ -30,11 +30,10 @@ export async function withDoubts(first: CheckResult, renumbered: Renumbered, att
     const restated = rules.reduce((result, rule) => rule.restate?.(result, real, first) ?? result, answered);
     return joinResults(first, renumbered, variant.variables.length === 0 ? restated : assumeNoOverflow(restated));
   };
-  const { onProvisional } = attempts.options;
-  const options: InternalOptions = {
-    ...attempts.options,
-    onProvisional: onProvisional && ((doubts) => onProvisional(finish(doubts))),
-  };
+  const { onProvisional } = attempts.options.session;
+  const options = withChanges(attempts.options, {
+    session: { onProvisional: onProvisional && ((doubts) => onProvisional(finish(doubts))) },
+  });
   const base = withWitnessesOf(first, carryRemarks(renumbered.found, variant));
   const context = contextOf(options, clock);
   const viaVariant = (question: Question): Question => ({
@@ -49,7 +48,7 @@ export async function withDoubts(first: CheckResult, renumbered: Renumbered, att
   );
   // A variant that is compiled from the text has all constraints again.
   const dropped = model.constraints.filter((each) => !hasConstraint(real, each.name)).map(({ name }) => name);
-  const checkWithout: Check = (each, own) => checkClaims(withoutConstraints(each, dropped), own);
+  const checkWithout: Check = (each, own) => searchToEnd(withoutConstraints(each, dropped), own);
   return finish(await answerAll(questions, base, options, checkWithout, clock));
 }
 

@@ -18,14 +18,14 @@ type Outcome = Omit<RenumberingAttempt, "variables">;
 
 /** Returns what rules out attempts beside the first search. */
 export function switchOf({ model, options }: Attempts): RenumberingAttempt["option"] {
-  if (Number.isFinite(options.maxStates)) return "max-states";
-  if (Number.isFinite(options.maxDepth)) return "max-depth";
+  if (Number.isFinite(options.request.maxStates)) return "max-states";
+  if (Number.isFinite(options.request.maxDepth)) return "max-depth";
   return model.chosen?.expectations.some((each) => "count" in each) ? "expected count" : undefined;
 }
 
 /** Makes the variants and the proof that the record of this result needs. */
 export function prepareRecord(result: CheckResult, attempts: Attempts, isRunning: boolean): void {
-  if (!needsRecord(result) || attempts.options.induct !== undefined) return;
+  if (!needsRecord(result) || attempts.options.request.induct !== undefined) return;
   // A search that may yet end by itself does not pay for a proof.
   if (isRunning && listGrowing(result).length === 0 && !attempts.last) return;
   // The variant can need more stack than the search, whose result must not get lost.
@@ -158,7 +158,7 @@ function outcomeOf({ cut, seconds: spent }: CheckResult, attempts: Attempts, isR
   const states = found?.counts.states;
   if (found?.status === "fails") {
     const failed = found.claims.filter(({ status }) => status === "fails");
-    const isSought = attempts.options.maySeekBugs && found.faults.length === 0;
+    const isSought = attempts.options.request.maySeekBugs && found.faults.length === 0;
     const hasOnlyLoops = isSought && failed.every(({ trace }) => trace?.loop);
     return { outcome: "failed", claims: failed.map(({ name }) => name), ...(hasOnlyLoops && { hasOnlyLoops }) };
   }

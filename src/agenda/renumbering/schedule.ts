@@ -29,7 +29,9 @@ export function isWorthTrying(trial: Trial, { effort }: Stage, attempts: Attempt
   const { trials, options } = attempts;
   const earlier = trials.slice(0, trials.indexOf(trial));
   // Later rows have more behaviours. So they fail too, unless they refuse the claim.
-  const failed = options.continue ? [] : earlier.flatMap(({ isFiner, last }) => (isFiner && last ? last.found : []));
+  const failed = options.request.continue
+    ? []
+    : earlier.flatMap(({ isFiner, last }) => (isFiner && last ? last.found : []));
   if (failed.some(hasSafetyFailure)) return false;
   const variant = trial.make(effort);
   if (variant === undefined) return false;
@@ -54,7 +56,7 @@ function hasGrowingNumbers({ growing, variant }: Renumbered): boolean {
 /** A constraint on stamps may make the search finite. Only a trace can decide a claim that the variant refuses. */
 export function mayEndSearch({ real, refused }: StampVariant, { model, options }: Attempts): boolean {
   if (real !== model) return false;
-  return options.continue === true || refused.every(({ claim }) => model.claims[claim]?.kind === "reachable");
+  return options.request.continue === true || refused.every(({ claim }) => model.claims[claim]?.kind === "reachable");
 }
 
 export function isPromising(last: Pick<Renumbered, "found"> | undefined): boolean {

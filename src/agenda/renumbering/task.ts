@@ -30,7 +30,7 @@ const HASTE = 3;
 
 export function renumber(attempts: Attempts): Task {
   const run = async (turn: Turn): Promise<CheckResult | undefined> => {
-    if (switchOf(attempts) !== undefined || attempts.options.induct !== undefined) return undefined;
+    if (switchOf(attempts) !== undefined || attempts.options.request.induct !== undefined) return undefined;
     const isDue = (): boolean =>
       turn.reach * (turn.work >= SHORT && turn.facts.isEndless ? HASTE : 1) >= nextMoment(attempts);
     while (await turn.until(isDue)) {
@@ -74,9 +74,9 @@ function allowanceOf(trial: Trial, stage: Stage, attempts: Attempts, turn: Turn)
     return undefined;
   };
   // A checkpoint has no states of a variant. So in a resumed check with a time limit, an attempt may take all of it.
-  const isSlice = options.from !== undefined && options.seconds !== undefined;
+  const isSlice = options.session.from !== undefined && options.request.seconds !== undefined;
   const inTurns = isSlice ? {} : { inPause: takeTurns, stepsPerTurn: TURN / weight };
-  return { ...limits, ...inTurns, signal, continue: options.continue, seconds: clock.secondsLeft() };
+  return { ...limits, ...inTurns, signal, continue: options.request.continue, seconds: clock.secondsLeft() };
 }
 
 async function attempt(trial: Trial, stage: Stage, attempts: Attempts, turn: Turn): Promise<void> {
@@ -102,7 +102,7 @@ async function conclude(
   const { found, variant } = last;
   // A real trace outranks whatever a variant says.
   const hasFailure = turn.facts.hasFailure || found.status !== "holds";
-  if (hasFailure && !attempts.options.continue) return undefined;
+  if (hasFailure && !attempts.options.request.continue) return undefined;
   if (variant.hasSets) attempts.partial = last;
   if (!mayEndSearch(variant, attempts)) return undefined;
   const needsTraces = found.status !== "holds" || variant.refused.length > 0;

@@ -56,14 +56,14 @@ export class RandomRuns implements Task {
   #isOver: boolean;
 
   constructor(agenda: Agenda) {
-    const { model, options } = agenda;
+    const { model, request } = agenda;
     this.#agenda = agenda;
-    this.#claims = options.claims;
+    this.#claims = request.claims;
     // A walk could use up the one output of a constant, or break a claim in states that a view hides from the search.
     this.#isOver =
-      !options.maySeekBugs || (!options.hunt && languageOf(model).evaluating?.maySearchAgain(model) === false);
+      !request.maySeekBugs || (!request.hunt && languageOf(model).evaluating?.maySearchAgain(model) === false);
     // A hunt reports no growth, so it skips the survey.
-    if (options.hunt) this.#mixed.batches = 1;
+    if (request.hunt) this.#mixed.batches = 1;
     if (languageOf(model).bounding?.hasChannels(model))
       this.calmRuns = { run: (turn) => this.#takeBatches(turn, this.#calm), release: () => this.release() };
   }
@@ -73,7 +73,7 @@ export class RandomRuns implements Task {
   }
 
   async #takeBatches(turn: Turn, series: Series): Promise<undefined> {
-    const { maxStates, continue: mayContinue } = this.#agenda.options;
+    const { maxStates, continue: mayContinue } = this.#agenda.request;
     // A limit on states gives the runs their share after the cut.
     if (Number.isFinite(maxStates) || series.isOff) return;
     // After a find, the other searches are more likely to give a shorter trace.
@@ -83,9 +83,9 @@ export class RandomRuns implements Task {
 
   /** Runs need little memory. They give way only to a search that may end, and that cannot simply use the disk. */
   get #hasRoom(): boolean {
-    const { model, options, facts, hasSpareMemory } = this.#agenda;
-    if (hasSpareMemory || options.hunt || facts.isEndless || facts.seemsEndless) return true;
-    return options.disk !== undefined && graphClaims(model, selectClaims(model, options.claims)).length === 0;
+    const { model, request, session, facts, hasSpareMemory } = this.#agenda;
+    if (hasSpareMemory || request.hunt || facts.isEndless || facts.seemsEndless) return true;
+    return session.disk !== undefined && graphClaims(model, selectClaims(model, request.claims)).length === 0;
   }
 
   release(): void {
@@ -100,10 +100,10 @@ export class RandomRuns implements Task {
 
   /** Returns a result without verdicts, with the counts of the first search if there is one. */
   open(): CheckResult {
-    const { model, options, clock, first } = this.#agenda;
+    const { model, request, clock, first } = this.#agenda;
     const { states = 0, steps = 0, depth = 0, unexplored: queue = 0 } = first?.counts ?? {};
     const seconds = clock.totalSeconds();
-    return undecidedResult(model, options.claims, { kind: "interrupted" }, seconds, {
+    return undecidedResult(model, request.claims, { kind: "interrupted" }, seconds, {
       states,
       steps,
       depth,
@@ -114,17 +114,18 @@ export class RandomRuns implements Task {
 
   /** Returns its work. */
   async #takeBatch(turn: Turn, series: Series): Promise<number> {
-    const { model, options, clock, account } = this.#agenda;
+    const { model, options, request, session, clock, account } = this.#agenda;
     const { isCalm, walkers } = series;
     const weight = isCalm ? WEIGHTS.calmRun : WEIGHTS.run[languageOf(model).name];
     const isFirst = series.batches++ === 0 && !isCalm;
     // A resumed check has other seeds.
-    const key = isFirst ? 1 : series.batches + (options.from?.head.search.counts.states ?? 0);
+    const key = isFirst ? 1 : series.batches + (session.from?.head.search.counts.states ?? 0);
     const batch = { key, work: isFirst ? BATCH : Math.min(BATCH, (2 * TURN) / weight), done: 0 };
     const paused = { ...this.open(), walks: this.#walks };
-    const inherited = optionsBeside({ options, clock, size: paused, isInPause: true }, { continue: undefined });
-    const onDecided = onlyFailures(options.onDecided);
-    const own = { ...inherited, claims: this.#claims, batch, isCalm, walkers, onDecided, account };
+    const onDecided = onlyFailures(session.onDecided);
+    const changes = { request: { continue: undefined, claims: this.#claims }, session: { onDecided } };
+    const inherited = optionsBeside({ options, clock, size: paused, isInPause: true }, changes);
+    const own = { ...inherited, batch, isCalm, walkers, account };
     const { result, survey } = await walkAll(model, paused, own, clock.secondsLeft() ?? Infinity).catch(
       (error): Walked => {
         if (!isExhaustion(error)) throw error;
@@ -136,7 +137,7 @@ export class RandomRuns implements Task {
     // If no walk was possible, further batches would only lose time.
     this.#isOver = result.status === "fails" || result.walks === paused.walks;
     if (result.status === "fails") turn.found(result, RANDOM_RUN);
-    if (options.continue && result.status === "fails") this.#goOnAfter(result);
+    if (request.continue && result.status === "fails") this.#goOnAfter(result);
     return weight * Math.max(batch.work, batch.done);
   }
 
@@ -152,7 +153,7 @@ export class RandomRuns implements Task {
   }
 
   amend(given: CheckResult): CheckResult {
-    const isUntested = !hasLongRuns(this.#survey) && this.#agenda.options.maySeekBugs;
+    const isUntested = !hasLongRuns(this.#survey) && this.#agenda.request.maySeekBugs;
     const result = isUntested && isCutNearStart(given) ? withEarlyGrowth(given) : given;
     const { walks = this.#walks } = result;
     if (walks === undefined) return result;
@@ -163,22 +164,22 @@ export class RandomRuns implements Task {
 
   /** Takes random walks after a large search that states, time or memory have ended. */
   async walkAfterCut(result: CheckResult): Promise<CheckResult> {
-    const { model, options, clock, facts } = this.#agenda;
-    if (!options.maySeekBugs || result.cut === undefined || result.exact || hasEffects(model)) return result;
-    if (facts.hasFailure && (!options.continue || options.tested)) return result;
-    if (!isWorthWalking(result) || options.signal?.aborted)
+    const { model, request, session, clock, facts } = this.#agenda;
+    if (!request.maySeekBugs || result.cut === undefined || result.exact || hasEffects(model)) return result;
+    if (facts.hasFailure && (!request.continue || request.tested)) return result;
+    if (!isWorthWalking(result) || session.signal?.aborted)
       return this.#walks && this.#mixed.batches > 0 ? result : this.#withGrowthSurveyed(result);
-    options.onProvisional?.(result);
-    await options.reclaimMemory?.();
-    options.onMemoryLimit?.(options.memory);
+    session.onProvisional?.(result);
+    await session.reclaimMemory?.();
+    session.onMemoryLimit?.(session.memory);
     const left = Math.max(
       clock.secondsLeft() ?? Infinity,
-      Math.min(GRACE_SECONDS, RUNS_AFTER_CUT * (options.seconds ?? Infinity)),
+      Math.min(GRACE_SECONDS, RUNS_AFTER_CUT * (request.seconds ?? Infinity)),
     );
     const all = (this.calmRuns ? [this.#calm, this.#mixed] : [this.#mixed]).filter(({ isOff }) => !isOff);
     let walked: Walked = { result: { ...result, walks: this.#walks } };
     for (const { isCalm, walkers } of all) {
-      const own = { ...options, claims: this.#claims, known: result, isCalm, walkers };
+      const own = { request: { ...request, claims: this.#claims }, session, known: result, isCalm, walkers };
       walked = await walkAll(model, walked.result, own, left / all.length);
     }
     this.#walks = walked.result.walks;
@@ -195,16 +196,16 @@ export class RandomRuns implements Task {
 
   /** After a small or interrupted search, walks check no claim. They only correct its notes on growth. */
   async #withGrowthSurveyed(result: CheckResult): Promise<CheckResult> {
-    const { model, options } = this.#agenda;
+    const { model, request, session } = this.#agenda;
     // A wide search is too shallow to show a log that grows.
     const isWide = result.counts.states >= MIN_WIDE_STATES && languageOf(model).unbounded(model).length;
     if (!isWide && !hasRemark(result, "variable grows")) return result;
     if (result.status === "fails" || result.cut?.kind === "memory") return result;
-    options.onProvisional?.(result);
+    session.onProvisional?.(result);
     const seconds = result.cut?.kind === "max-states" ? undefined : GRACE_SECONDS;
-    const { engine, onProvisional } = options;
-    const own = { claims: [], engine, seconds, onProvisional, known: result, isSurvey: true };
-    const { survey } = await walk(model, result, own);
+    const { onProvisional } = session;
+    const own = { request: { claims: [], engine: request.engine, seconds }, session: { onProvisional } };
+    const { survey } = await walk(model, result, { ...own, known: result, isSurvey: true });
     this.#survey ??= survey;
     return withSurvey(result, survey);
   }

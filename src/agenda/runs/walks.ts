@@ -4,7 +4,7 @@ import { startClock } from "../../check/clock.js";
 import { RUNS_AFTER_CUT } from "../../check/further/budgets.js";
 import { type Round, surveyRuns, type Walked } from "../../check/growth/survey.js";
 import { withoutLinearizable } from "../../check/monitor/monitored.js";
-import type { InternalOptions, Progress } from "../../check/options.js";
+import type { Options, Progress, Request } from "../../check/options.js";
 import { claimOf } from "../../check/outcome/claim-outcome.js";
 import { selectClaims } from "../../check/select-claims.js";
 import { describeWalks } from "../../check/simulation/describe-walks.js";
@@ -88,7 +88,7 @@ export interface Batch {
   done: number;
 }
 
-interface WalkOptions extends InternalOptions {
+interface WalkOptions extends Omit<Options, "role"> {
   readonly batch?: Batch;
   readonly account?: Account | undefined;
   /** True for calm runs. They need `walkers` of their own, and make no survey. */
@@ -111,10 +111,9 @@ export async function walkAll(
   seconds: number,
 ): Promise<Walked> {
   const models = modelsToWalk(model, result);
+  const own = { ...options, request: { ...options.request, seconds: seconds / models.length } };
   let walked: Walked = { result };
-  for (const each of models)
-    if (walked.result.status !== "fails")
-      walked = await walk(each, walked.result, { ...options, seconds: seconds / models.length });
+  for (const each of models) if (walked.result.status !== "fails") walked = await walk(each, walked.result, own);
   return walked;
 }
 
@@ -129,10 +128,10 @@ function modelsToWalk(model: Outline, { claims }: CheckResult): readonly Outline
     : [model];
 }
 
-export function prepareWalkers(given: Outline, options: WalkOptions) {
-  const { model, partial, restate } = walkedModelOf(given, options.claims, SIMULATED);
-  const claims = simulatedClaims(model, selectClaims(model, options.claims));
-  const engine = engineFactoryOf(model, options.engine)(model, claims);
+export function prepareWalkers(given: Outline, request: Request, options: Omit<WalkOptions, keyof Options> = {}) {
+  const { model, partial, restate } = walkedModelOf(given, request.claims, SIMULATED);
+  const claims = simulatedClaims(model, selectClaims(model, request.claims));
+  const engine = engineFactoryOf(model, request.engine)(model, claims);
   let code: CompiledModel | undefined;
   // Compiled code only proposes a walk, so it serves both engines. They then have the same result.
   const compiled = walkerIfSupported(() => {
@@ -146,18 +145,19 @@ export function prepareWalkers(given: Outline, options: WalkOptions) {
 }
 
 export async function walk(given: Outline, result: CheckResult, options: WalkOptions): Promise<Walked> {
-  const { signal, seconds = Infinity, batch, walkers = new Map<Outline, Walkers>() } = options;
+  const { request, session, batch, walkers = new Map<Outline, Walkers>() } = options;
+  const [{ seconds = Infinity }, { signal }] = [request, session];
   const clock = startClock({});
   const isOver = (limit: number): boolean => signal?.aborted === true || clock.elapsed() >= limit;
-  const prepared = walkers.getOrInsertComputed(given, () => prepareWalkers(given, options));
+  const prepared = walkers.getOrInsertComputed(given, () => prepareWalkers(given, request, options));
   const { partial, model, claims, engine, code, compiled, fast } = prepared;
   const guard = Math.max(MIN_GUARD_SECONDS, RUNS_AFTER_CUT * result.seconds);
   const isGuarded = compiled === undefined && result.language !== "tla";
   const limit = isGuarded ? Math.min(seconds, guard) : seconds;
-  if (isGuarded && options.known) options.onProvisional?.(options.known, limit + GRACE_SECONDS);
+  if (isGuarded && options.known) session.onProvisional?.(options.known, limit + GRACE_SECONDS);
   const { states, steps, depth } = result.counts;
   const report = (doing: Pick<Progress, "activity" | "isShortening">) => (): void =>
-    options.onProgress?.({
+    session.onProgress?.({
       states,
       steps,
       depth,
@@ -193,14 +193,14 @@ export async function walk(given: Outline, result: CheckResult, options: WalkOpt
     if (simulation.runs > 0) rounds.push({ simulation, settings: replayed });
     if (simulation.failing.length === 0) continue;
     if (options.isSurvey) return { result };
-    options.onProvisional?.({ ...result, walks: { ...walks, isUnconfirmed: true } });
+    session.onProvisional?.({ ...result, walks: { ...walks, isUnconfirmed: true } });
     // The main thread must not end the replay at the time limit. The shortening observes that itself.
-    options.onDecided?.();
-    options.onMemoryLimit?.(options.memory);
+    session.onDecided?.();
+    session.onMemoryLimit?.(session.memory);
     const grace = new Grace(signal, seconds - clock.elapsed());
     const described = describeWalks(engine, simulation, replayed, grace, "failures");
     const showShortening = report({ activity: "shortening a trace", isShortening: true });
-    const found = await keepFailures(prepared, options, () => finish(described, showShortening));
+    const found = await keepFailures(prepared, session, () => finish(described, showShortening));
     return { result: { ...withRemarks(withFailures(result, found, given), found.remarks), walks } };
   }
   if (walks.steps === (result.walks?.steps ?? 0)) return { result };
@@ -249,7 +249,8 @@ function settingsOf(
   result: CheckResult,
   options: WalkOptions,
 ): SimulationSettings {
-  const { threads, workers = 1, maxDepth = Infinity, continue: mayContinue, batch, isSurvey } = options;
+  const { request, session, batch, isSurvey } = options;
+  const [{ maxDepth = Infinity, continue: mayContinue }, { threads, workers = 1 }] = [request, session];
   const isTla = result.language === "tla";
   const work = share * (batch?.work ?? workAfter(result, isSurvey));
   const freeUnits = batch || isSurvey ? undefined : TLA_AFTER_CUT.units;
@@ -257,7 +258,7 @@ function settingsOf(
   // Each thread has its own caches, so its units would make the walks depend on the load.
   const count = isTla ? 0 : Math.min(workers - 1, Math.floor(work / WORK_PER_THREAD));
   return {
-    seed: seed + ROUNDS.length * (batch?.key ?? 0) + (options.seed ? mix(options.seed, 0) : 0),
+    seed: seed + ROUNDS.length * (batch?.key ?? 0) + (request.seed ? mix(request.seed, 0) : 0),
     isMixed: true,
     calmShare: options.isCalm ? 1 : 0,
     prefersChange: !isTla,

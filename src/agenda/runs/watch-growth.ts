@@ -32,12 +32,13 @@ const ELEMENTS_PER_STATE = 32;
 const WALKERS_BYTES = 16 * 2 ** 20;
 
 export function watchGrowth(agenda: Agenda, runs: RandomRuns): Task | undefined {
-  const { model, options } = agenda;
-  if (!options.maySeekBugs) return undefined;
-  const { maxStates = Infinity, onInterim, resident, memory = Infinity } = options;
+  const { model, request, session } = agenda;
+  if (!request.maySeekBugs) return undefined;
+  const { maxStates = Infinity } = request;
+  const { onInterim, resident, memory = Infinity } = session;
   const language = languageOf(model);
   // A constraint or a limit is usually there to end the growth.
-  const mayGrow = model.constraints.length === 0 && !isLimited(options) && language.unbounded(model).length;
+  const mayGrow = model.constraints.length === 0 && !isLimited(request) && language.unbounded(model).length;
 
   const run = async (turn: Turn): Promise<undefined> => {
     const { facts } = turn;
@@ -60,7 +61,7 @@ export function watchGrowth(agenda: Agenda, runs: RandomRuns): Task | undefined 
       const isEnding = looks > 0 && turn.first.counts.unexplored < queue;
       queue = turn.first.counts.unexplored;
       if (needsRun() && !isEnding) {
-        walkers ??= prepareWalkers(model, { ...options, claims: [] });
+        walkers ??= prepareWalkers(model, { ...request, claims: [] });
         const outlook = await look(walkers, looks++, turn);
         facts.seemsEndless = outlook === "endless";
         isOpen = outlook === "open";

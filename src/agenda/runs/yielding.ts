@@ -2,7 +2,7 @@ import type { Clock } from "../../check/clock.js";
 import { hasEffects } from "../../check/effects.js";
 import { RUNS_AFTER_CUT } from "../../check/further/budgets.js";
 import type { Timing } from "../../check/options/session.js";
-import type { InternalOptions } from "../../check/options.js";
+import type { Options } from "../../check/options.js";
 import { selectClaims } from "../../check/select-claims.js";
 import { MAX_LOOK_MS } from "../../check/temporal/check-temporal.js";
 import { refutable } from "../../check/temporal/early-refutation.js";
@@ -15,13 +15,13 @@ export const MIN_STATES = 100_000;
 const SLICE_GROWTH = 2;
 
 /** Returns the option with which the first search saves time for the walks after a cut-off. */
-export function yieldingToWalks(model: Outline, options: InternalOptions, clock: Clock): Timing {
-  const { seconds } = options;
+export function yieldingToWalks(model: Outline, { request, session }: Options, clock: Clock): Timing {
+  const { seconds } = request;
   // Walks that an earlier slice has mostly taken get only the time of grace.
-  if (seconds === undefined || seconds < SLICE_GROWTH * (options.from?.seconds ?? 0)) return {};
-  if (!options.maySeekBugs || hasEffects(model)) return {};
+  if (seconds === undefined || seconds < SLICE_GROWTH * (session.from?.seconds ?? 0)) return {};
+  if (!request.maySeekBugs || hasEffects(model)) return {};
   // A stopped search still looks for violations of these claims.
-  const hasLook = refutable(model, selectClaims(model, options.claims)).length > 0;
+  const hasLook = refutable(model, selectClaims(model, request.claims)).length > 0;
   const searchSeconds =
     (1 - RUNS_AFTER_CUT) * seconds - (hasLook ? Math.min(MAX_LOOK_MS / 1000, RUNS_AFTER_CUT * seconds) : 0);
   return { deadline: { clock, seconds: searchSeconds, states: MIN_STATES } };

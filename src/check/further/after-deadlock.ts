@@ -2,9 +2,9 @@ import { languageOf } from "../../engine/abi/language.js";
 import type { Outline } from "../../engine/outline.js";
 import type { CheckResult } from "../../engine/result.js";
 import { withCaveats } from "../caveats.js";
-import { checkClaims } from "../check-claims.js";
+import { searchToEnd } from "../check-claims.js";
 import type { Clock } from "../clock.js";
-import type { InternalOptions } from "../options.js";
+import { type Options, withChanges } from "../options.js";
 import { PAST_DEADLOCK } from "./budgets.js";
 import { searchBeside } from "./search-beside.js";
 import { budgetAfter } from "./variant-search.js";
@@ -17,29 +17,28 @@ import { budgetAfter } from "./variant-search.js";
 export async function decideAfterDeadlock(
   first: CheckResult,
   model: Outline,
-  options: InternalOptions,
+  options: Options,
   clock: Clock,
 ): Promise<CheckResult> {
+  const { request, role, session } = options;
   const language = languageOf(model);
   const budget = PAST_DEADLOCK.states[language.name];
-  const isWorthSearching = isStoppedAtDeadlock(first) && first.counts.states < budget && options.induct === undefined;
-  if (!isWorthSearching || options.endsAtDeadlock || language.evaluating?.maySearchAgain(model) === false) return first;
+  const isWorthSearching = isStoppedAtDeadlock(first) && first.counts.states < budget && request.induct === undefined;
+  if (!isWorthSearching || request.endsAtDeadlock || language.evaluating?.maySearchAgain(model) === false) return first;
 
-  if (!options.hasOtherVersion) options.onProvisional?.(first);
-  await options.reclaimMemory?.();
-  const unsaved = { ...options, from: undefined, onProvisional: undefined };
+  if (!role.hasOtherVersion) session.onProvisional?.(first);
+  await session.reclaimMemory?.();
+  const unsaved = withChanges(options, { session: { from: undefined, onProvisional: undefined } });
   const beside = { options, clock, size: first, activity: "checking the other claims" };
-  const limited = budgetAfter(first, options);
-  const found = await searchBeside(checkClaims, model, beside, {
-    ...limited,
-    why: options.why,
-    workers: 1,
-    maxStates: Math.min(budget, limited.maxStates ?? budget),
-    maxSteps: PAST_DEADLOCK.stepsPerState * budget,
-    examinesFairness: true,
-    // The look at a partial graph has a limit of time, not of work.
-    isTemporalAtEnd: true,
-    isTemporalOnlyIfComplete: true,
+  const limited = budgetAfter(first, request);
+  const maxStates = Math.min(budget, limited.maxStates ?? budget);
+  const maxSteps = PAST_DEADLOCK.stepsPerState * budget;
+  // The look at a partial graph has a limit of time, not of work.
+  const withoutLooks = { isTemporalAtEnd: true, isTemporalOnlyIfComplete: true };
+  const found = await searchBeside(searchToEnd, model, beside, {
+    request: { ...limited, ...withoutLooks, why: request.why, maxStates, maxSteps },
+    role: { examinesFairness: true },
+    session: { workers: 1 },
   });
   const isComplete = found.exact && found.cut === undefined;
   const doubted = isComplete ? await withCaveats(found, model, unsaved, clock) : undefined;

@@ -11,10 +11,10 @@ import { undecidedResult } from "../undecided-result.js";
 export function resultSoFar<S>(
   check: PreparedCheck<S> & Pick<SearchedCheck<S>, "plan" | "search" | "engineUsed">,
 ): CheckResult {
-  const { model, options, engine, selected, clock, plan, search, engineUsed } = check;
+  const { model, request, engine, selected, clock, plan, search, engineUsed } = check;
   const { states, initial, steps, depth, outside, unexplored } = search.counters;
   const open = {
-    ...undecidedResult(model, options.claims, { kind: "interrupted" }, clock.totalSeconds()),
+    ...undecidedResult(model, request.claims, { kind: "interrupted" }, clock.totalSeconds()),
     ...headOf(engine),
     counts: { states, initial, steps, depth, outside },
     unexplored,

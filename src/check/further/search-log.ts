@@ -15,7 +15,7 @@ import { selectClaims } from "../select-claims.js";
  * The results of the searches of one check, by their names. A checkpoint holds them beside the search that runs. A
  * resumed check requests the same searches again: it gets these results, and then continues that search.
  *
- *   log.lookUp(options) ?? log.record(options, await search({ ...options, ...log.savingOf(options) }))
+ *   log.lookUp(request, role) ?? log.record(request, role, await search(log.savingOf(role)))
  */
 
 interface Entry extends Pick<EarlierSearch, "name" | "isFinal"> {
@@ -37,7 +37,8 @@ const PAUSE_GROWTH = 1.25;
 
 export class SearchLog {
   readonly #model: Outline;
-  readonly #options: Request & Saving;
+  readonly #request: Request;
+  readonly #saving: Saving;
   readonly #clock: Clock;
   readonly #entries = new Map<string, Entry>();
   /** True once a search is unfinished. The checkpoint then has to remain that of this search. */
@@ -46,12 +47,12 @@ export class SearchLog {
   /** True if a search before the saved one is repeated. Its checkpoints replace the file, so that one starts again. */
   #isRepeating = false;
 
-  /** @throws the error of `options.from` if its results are those of another check */
-  constructor(model: Outline, options: Request & Saving) {
+  /** @throws the error of `from` if its results are those of another check */
+  constructor(model: Outline, request: Request, { keeper, from }: Saving) {
     this.#model = model;
-    this.#options = options;
-    this.#clock = startClock(options);
-    const { from } = options;
+    this.#request = request;
+    this.#saving = { keeper, from };
+    this.#clock = startClock({ seconds: request.seconds, from });
     if (from?.head.log === undefined) return;
     const reason = "it is of another spec, or of other claims or limits";
     if (from.head.log.check !== this.#identify()) throw from.foreign?.(reason) ?? from.damaged(reason);
@@ -67,7 +68,7 @@ export class SearchLog {
   }
 
   /** Returns the result of the search `searchName`, unless it has to run. */
-  lookUp({ searchName = FIRST, isPreview, seconds = Infinity }: Request & Role): CheckResult | undefined {
+  lookUp({ seconds = Infinity }: Request, { searchName = FIRST, isPreview }: Role): CheckResult | undefined {
     const known = this.#entries.get(searchName);
     if (known?.isFinal) return { ...known.result, seconds: this.#clock.totalSeconds() };
     const isUnsaved = isPreview || this.#isSuspended;
@@ -77,7 +78,7 @@ export class SearchLog {
   /** Returns where that search saves its checkpoints, and the one that it continues. */
   savingOf({ searchName = FIRST, isPreview }: Role): Saving {
     if (isPreview || this.#isSuspended) return {};
-    const { keeper, from } = this.#options;
+    const { keeper, from } = this.#saving;
     const isResumed = from !== undefined && !this.#isRepeating && searchName === (from.head.log?.running ?? FIRST);
     return {
       keeper: keeper && this.#keeperOf(searchName, keeper, isResumed),
@@ -86,8 +87,8 @@ export class SearchLog {
   }
 
   /** Keeps the result of that search. Returns it, or that of an earlier attempt which got further. */
-  record(options: Request & Role, result: CheckResult): CheckResult {
-    const { searchName: name = FIRST, isPreview, maxSteps = Infinity } = options;
+  record({ maxSteps = Infinity }: Request, role: Role, result: CheckResult): CheckResult {
+    const { searchName: name = FIRST, isPreview } = role;
     const known = this.#entries.get(name);
     // A preview has a smaller budget.
     const isFinal = isPreview
@@ -126,7 +127,7 @@ export class SearchLog {
 
   #identify(): string {
     const model = this.#model;
-    const { claims, maxStates, maxDepth, continue: mayContinue = false } = this.#options;
+    const { claims, maxStates, maxDepth, continue: mayContinue = false } = this.#request;
     this.#identity ??= JSON.stringify([
       specChecksum(engineFactoryOf(model)(model, [])),
       model.chosen?.name,

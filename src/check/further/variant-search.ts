@@ -3,7 +3,7 @@ import { asUnsupported } from "../../engine/abi/unsupported.js";
 import type { Amendment, CheckVariant, Question } from "../../engine/remarks/doubt.js";
 import type { CheckResult } from "../../engine/result.js";
 import { type Clock, startClock } from "../clock.js";
-import type { Check, InternalOptions } from "../options.js";
+import { type Check, type Options, type Request, splitOptions } from "../options.js";
 import { isGranted } from "../outcome/grant-holds.js";
 import { withSmallStack, withUnfinished } from "../outcome/unfinished.js";
 import type { SearchSize } from "../running/pauses.js";
@@ -16,7 +16,7 @@ import { isCutByCaller, searchBeside } from "./search-beside.js";
 export async function answerAll(
   questions: readonly Question[],
   result: CheckResult,
-  options: InternalOptions,
+  options: Options,
   check: Check,
   clock: Clock,
 ): Promise<CheckResult> {
@@ -24,15 +24,16 @@ export async function answerAll(
   let amended = result;
   const searches = new Map<string, number>();
   for (const [at, question] of questions.entries()) {
-    if (!options.hasOtherVersion)
-      options.onProvisional?.(result.exact ? questions.slice(at).reduce(withStopped, amended) : amended);
+    if (!options.role.hasOtherVersion)
+      options.session.onProvisional?.(result.exact ? questions.slice(at).reduce(withStopped, amended) : amended);
     const open = new Set<string>();
-    const amend = await answerIfSupported(question, async (variant, claims, { purpose, ...own } = {}) => {
+    const amend = await answerIfSupported(question, async (variant, claims, { purpose, ...wanted } = {}) => {
       const count = searches.get(question.name) ?? 0;
       searches.set(question.name, count + 1);
       const searchName = `${question.name} ${count} for ${claims.join()}${purpose ? `: ${purpose}` : ""}`;
       // An error of the model itself would end the search too early.
-      const found = await checkVariant(variant, { ...(result.faults.length === 0 && own), claims, searchName });
+      const own = splitOptions({ ...(result.faults.length === 0 && wanted), claims, searchName });
+      const found = await checkVariant(variant, own);
       if (result.exact && isCutByCaller(found.cut, options))
         for (const each of found.claims)
           if (claims.includes(each.name) && each.status !== "fails" && !isGranted(each)) open.add(each.name);
@@ -49,40 +50,40 @@ function withStopped(result: CheckResult, { leaveOpen, doubt }: Question): Check
   return doubt ? withUnfinished(open, doubt.search, doubt.claims, doubt.details) : open;
 }
 
-function variantChecker(result: CheckResult, options: InternalOptions, check: Check, clock: Clock): Check {
+function variantChecker(result: CheckResult, options: Options, check: Check, clock: Clock): Check {
+  const { request, session } = options;
   const activity = "checking a copy of the spec";
   // An earlier slice of a resumed check may have reported a failure that it found in this time.
-  const hasGrace = !result.exact || options.from !== undefined;
-  const grace = hasGrace ? Math.min(GRACE.seconds, GRACE.share * (options.seconds ?? 0)) : 0;
-  const rest = startClock({ seconds: options.seconds && Math.max(grace, clock.secondsLeft() ?? 0) });
+  const hasGrace = !result.exact || session.from !== undefined;
+  const grace = hasGrace ? Math.min(GRACE.seconds, GRACE.share * (request.seconds ?? 0)) : 0;
+  const rest = startClock({ seconds: request.seconds && Math.max(grace, clock.secondsLeft() ?? 0) });
   return async (variant, own) => {
-    await options.reclaimMemory?.();
+    await session.reclaimMemory?.();
     // The interpreter would take minutes for the spare states of the compiled engine.
-    const size = { counts: result.counts, engine: { ...result.engine, name: own.engine ?? result.engine.name } };
-    const found = await searchBeside(
-      check,
-      variant,
-      { options, clock, size, activity },
-      {
-        ...budgetAfter(size, options),
-        // After a cut-off, the checkpoint remains that of the model.
-        ...(!result.exact && { ...limitsAfterCut(result, options), log: undefined }),
-        // A search without a limit on its steps has none on its work either.
-        ...(own.maxSteps === Infinity && { knownStates: undefined }),
-        ...own,
-        isVariant: true,
-        seconds: rest.secondsLeft(),
-      },
-    );
-    const maxSteps = Math.max(maxStepsAfter(size), own.maxSteps ?? 0);
+    const name = own.request.engine ?? result.engine.name;
+    const size = { counts: result.counts, engine: { ...result.engine, name } };
+    const limits = {
+      ...budgetAfter(size, request),
+      ...(!result.exact && limitsAfterCut(result, request)),
+      // A search without a limit on its steps has none on its work either.
+      ...(own.request.maxSteps === Infinity && { knownStates: undefined }),
+    };
+    const beside = { options, clock, size, activity };
+    const found = await searchBeside(check, variant, beside, {
+      request: { ...limits, ...own.request, seconds: rest.secondsLeft() },
+      role: { ...own.role, isVariant: true },
+      // After a cut-off, the checkpoint remains that of the model.
+      session: { ...(!result.exact && { log: undefined }), ...own.session },
+    });
+    const maxSteps = Math.max(maxStepsAfter(size), own.request.maxSteps ?? 0);
     return found.cut && found.counts.steps > maxSteps ? cutAtSteps(found, maxSteps) : found;
   };
 }
 
 /** A variant that got further than the search of the model could be blamed for a bug of the model itself. */
-function limitsAfterCut(result: CheckResult, options: InternalOptions): InternalOptions {
-  const reached = result.cut?.kind === "max-depth" ? (options.maxStates ?? Infinity) : result.counts.states;
-  const maxSteps = options.maxSteps ?? maxStepsAfter(result);
+function limitsAfterCut(result: CheckResult, request: Request): Request {
+  const reached = result.cut?.kind === "max-depth" ? (request.maxStates ?? Infinity) : result.counts.states;
+  const maxSteps = request.maxSteps ?? maxStepsAfter(result);
   return { maxStates: Math.min(reached, COPIES.states[result.engine.name].spare), maxSteps };
 }
 
@@ -97,19 +98,19 @@ async function answerIfSupported(question: Question, check: CheckVariant): Promi
   }
 }
 
-/** Returns the options of a search with a budget. */
-export function budgetAfter(result: SearchSize, options: InternalOptions): InternalOptions {
+/** Returns the request of a search with a budget. */
+export function budgetAfter(result: SearchSize, request: Request): Request {
   const { counts, engine } = result;
   const { spare, max } = COPIES.states[engine.name];
   return {
     engine: engine.name,
     continue: true,
-    maxStates: Math.min(COPIES.growth * counts.states + spare, max, options.maxStates ?? max),
+    maxStates: Math.min(COPIES.growth * counts.states + spare, max, request.maxStates ?? max),
     maxSteps: maxStepsAfter(result),
     knownStates: counts.states,
     maxDepth: Math.min(
       COPIES.growth * counts.depth + COPIES.spareDepth[engine.name],
-      options.maxDepth ?? Number.POSITIVE_INFINITY,
+      request.maxDepth ?? Number.POSITIVE_INFINITY,
     ),
   };
 }

@@ -3,9 +3,9 @@ import { languageOf } from "../../engine/abi/language.js";
 import type { Outline } from "../../engine/outline.js";
 import { listRemarks, needsAllStates, remarkOn, withoutRemarks, withRemarks } from "../../engine/remark.js";
 import { type CheckResult, listSelected } from "../../engine/result.js";
-import { checkClaims } from "../check-claims.js";
+import { searchToEnd } from "../check-claims.js";
 import type { Clock } from "../clock.js";
-import type { Check, InternalOptions } from "../options.js";
+import type { Check, Options, Request } from "../options.js";
 import { listUnrefuted, withUnfinished } from "../outcome/unfinished.js";
 import { onlyFailures } from "../outcome/untraced.js";
 import type { PausedSearch } from "../running/pauses.js";
@@ -25,33 +25,35 @@ const SEARCH = "the search without the `VIEW`";
 export async function searchWithoutView(
   first: CheckResult,
   model: Outline,
-  options: InternalOptions,
+  options: Options,
   clock: Clock,
 ): Promise<{ readonly result: CheckResult; readonly model: Outline }> {
+  const { request, role, session } = options;
   const language = languageOf(model);
   const view =
     first.exact && first.cut === undefined ? language.evaluating?.inexactView(model, listSelected(first)) : undefined;
   if (view === undefined || view.isWriting) return { result: first, model };
 
-  if (!options.hasOtherVersion) options.onProvisional?.(withUnfinished(first, SEARCH, listUnrefuted(first)));
-  await options.reclaimMemory?.();
+  if (!role.hasOtherVersion) session.onProvisional?.(withUnfinished(first, SEARCH, listUnrefuted(first)));
+  await session.reclaimMemory?.();
   const unviewed = present(language.evaluating?.apart(model));
   const beside = { options, clock, size: first, activity: "searching without the view" };
   const budget = Math.max(WITHOUT_VIEW.states, WITHOUT_VIEW.growth * first.counts.states);
   const checkWhileSmall: Check = (each, own) =>
-    checkClaims(each, own, async (paused) => endIfStatesGrow(paused, first, options));
+    searchToEnd(each, own, async (paused) => endIfStatesGrow(paused, first, request));
   // Compiled code would meet the effect of a temporal claim only after the whole search, which then starts again.
   const isInterpreted = first.engine.name === "reference" && model.claims.some(({ kind }) => kind === "property");
   const found = await searchBeside(checkWhileSmall, unviewed, beside, {
-    searchName: "without view",
-    ...(isInterpreted && { engine: "reference" }),
-    why: options.why,
-    onDecided: onlyFailures(options.onDecided),
-    maxStates: Math.min(budget, options.maxStates ?? budget),
-    knownStates: first.counts.states,
-    // The look at a partial graph has a limit of time, not of work.
-    isTemporalAtEnd: true,
-    stepsPerTurn: Math.max(STEPS_PER_LOOK, first.counts.steps / 16),
+    request: {
+      ...(isInterpreted && { engine: "reference" }),
+      why: request.why,
+      maxStates: Math.min(budget, request.maxStates ?? budget),
+      knownStates: first.counts.states,
+      // The look at a partial graph has a limit of time, not of work.
+      isTemporalAtEnd: true,
+    },
+    role: { searchName: "without view", stepsPerTurn: Math.max(STEPS_PER_LOOK, first.counts.steps / 16) },
+    session: { onDecided: onlyFailures(session.onDecided) },
   });
   const isComplete = found.exact && found.cut === undefined;
   const joined = isComplete ? withVerdictsOf(found, first) : withFailuresOf(found, first);
@@ -69,9 +71,9 @@ export async function searchWithoutView(
 function endIfStatesGrow(
   { counts, findGrowth, result }: PausedSearch,
   first: CheckResult,
-  options: InternalOptions,
+  request: Request,
 ): CheckResult | undefined {
-  const spent = first.status === "fails" && !options.continue ? counts.states : counts.depth - first.counts.depth;
+  const spent = first.status === "fails" && !request.continue ? counts.states : counts.depth - first.counts.depth;
   if (spent < SPARE_DEPTH) return undefined;
   const isGrowing = listRemarks("note", { remarks: findGrowth() }).some(({ details }) => details?.gainsElements);
   return isGrowing ? { ...result(), cut: { kind: "max-states", limit: counts.states } } : undefined;

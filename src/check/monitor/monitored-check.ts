@@ -9,7 +9,7 @@ import { type Clock, withTimeLimit } from "../clock.js";
 import { PREVIEW } from "../further/budgets.js";
 import { isCutByCaller, searchBeside } from "../further/search-beside.js";
 import { budgetAfter } from "../further/variant-search.js";
-import type { Check, InternalOptions } from "../options.js";
+import { type Changes, type Check, type Options, type Request, type Session, withChanges } from "../options.js";
 import { mapEvidence } from "../outcome/carry-remarks.js";
 import { LEFT_AT_VIOLATION } from "../outcome/claim-outcome.js";
 import { isGranted } from "../outcome/grant-holds.js";
@@ -43,11 +43,11 @@ export class MonitoredCheck {
   constructor(
     model: Outline,
     readonly monitored: Monitored,
-    readonly options: InternalOptions,
+    readonly options: Options,
     readonly clock: Clock,
   ) {
-    this.#selected = selectClaims(model, options.claims).map((index) => present(model.claims[index]));
-    this.#hasLeftOut = selectClaims(monitored.model, options.claims).length < this.#selected.length;
+    this.#selected = selectClaims(model, options.request.claims).map((index) => present(model.claims[index]));
+    this.#hasLeftOut = selectClaims(monitored.model, options.request.claims).length < this.#selected.length;
     this.#plain = withoutLinearizable(model);
     const objects = this.#selected.filter(({ linearizable }) => linearizable);
     const alone = (object: ClaimOutline): Outline => keepClaims(model, (claim) => claim === object);
@@ -55,21 +55,22 @@ export class MonitoredCheck {
   }
 
   /** Under a time limit, the search with the monitors has to pause for the preview. */
-  get optionsOfFirst(): InternalOptions {
+  get optionsOfFirst(): Options {
     const { options } = this;
-    const stepsPerTurn = options.stepsPerTurn ?? (options.seconds === undefined ? undefined : "rising");
-    return { ...options, stepsPerTurn, onDecided: restating(options, this.monitored) };
+    const stepsPerTurn = options.role.stepsPerTurn ?? (options.request.seconds === undefined ? undefined : "rising");
+    const onDecided = restating(options.session, this.monitored);
+    return withChanges(options, { role: { stepsPerTurn }, session: { onDecided } });
   }
 
   async *searchWithoutMonitors(): Searching {
-    const found = yield* checkOnce(this.#plain, { ...this.options, log: undefined });
+    const found = yield* checkOnce(this.#plain, withChanges(this.options, { session: { log: undefined } }));
     return withUndecided(found, this.#selected, { reason: "induction does not cover linearizability" });
   }
 
   /** Passes on the pauses of the search with the monitors. In one of them, the later searches get some of the time. */
   async *withPreview(first: Searching): Searching {
     const { from, to } = PREVIEW[this.#hasLeftOut ? "shared" : "alone"];
-    const { seconds: limit } = this.options;
+    const { seconds: limit } = this.options.request;
     const pauses = new Pauses(first);
     let hasPreviewed = false;
     for await (const pause of pauses) {
@@ -89,38 +90,40 @@ export class MonitoredCheck {
   async #preview(first: SearchSize, end: number): Promise<void> {
     const { options, clock } = this;
     // The first search keeps its threads, and the guard of its memory.
-    const beside = { isPreview: true, threads: options.threads?.fork?.(), onMemoryLimit: undefined };
+    const session = { threads: options.session.threads?.fork?.(), onMemoryLimit: undefined };
     for (const next of this.#others.toReversed()) {
       const seconds = end - clock.elapsed();
       if (seconds <= 0) break;
-      await this.#searchLater(next, first, { ...limitsOfLater(next, first, options), ...beside, seconds });
-      await options.reclaimMemory?.();
+      const request = { ...limitsOfLater(next, first, options.request), seconds };
+      await this.#searchLater(next, first, { request, role: { isPreview: true }, session });
+      await options.session.reclaimMemory?.();
     }
   }
 
   /** Returns the result of the whole check, given that of the search with the monitors. */
   async searchForOpenClaims(first: CheckResult): Promise<CheckResult> {
     const { options, clock } = this;
+    const { request, session } = options;
     const isAtViolation = !first.exact && first.cut === undefined;
     let result = this.#restateFirst(first, isAtViolation ? LEFT_AT_VIOLATION : NOT_ALL_VISITED);
-    const finished = (): CheckResult => ({ ...withTimeLimit(result, options.seconds), seconds: clock.totalSeconds() });
+    const finished = (): CheckResult => ({ ...withTimeLimit(result, request.seconds), seconds: clock.totalSeconds() });
     const isBounded = first.constraints.some(({ name }) => name === PENDING || name === FEW_ORDERS);
     const isPartial = !first.exact || first.faults.length > 0 || isBounded;
     if (isAtViolation || !(isPartial || this.#hasLeftOut)) return finished();
 
     const open = new Set<string>();
     for (const next of isPartial ? this.#others : [this.#plain]) {
-      if (options.signal?.aborted && result.cut !== undefined && !options.log?.has(this.#nameOf(next))) continue;
+      if (session.signal?.aborted && result.cut !== undefined && !session.log?.has(this.#nameOf(next))) continue;
       // Announce what is known. An error may lie beyond the bound, even if all claims are decided.
       const known = withUnfinished(finished(), LATER_SEARCH, first.cut ? [] : listUnrefuted(result));
       const status = known.status === "fails" ? "fails" : "incomplete";
-      options.onProvisional?.(isBounded ? { ...known, status, cut: known.cut ?? { kind: "interrupted" } } : known);
-      await options.reclaimMemory?.();
+      session.onProvisional?.(isBounded ? { ...known, status, cut: known.cut ?? { kind: "interrupted" } } : known);
+      await session.reclaimMemory?.();
 
       // Search, and join the results.
-      const later = limitsOfLater(next, first, options);
-      const found = await this.#searchLater(next, first, later);
-      if (isOverBudget(found, later, options)) {
+      const later = limitsOfLater(next, first, request);
+      const found = await this.#searchLater(next, first, { request: later });
+      if (isOverBudget(found, later, request)) {
         result = withBoundNoted(result);
         continue;
       }
@@ -135,17 +138,18 @@ export class MonitoredCheck {
     return withUnfinished(finished(), LATER_SEARCH, [...open]);
   }
 
-  async #searchLater(next: Outline, size: SearchSize, limits: InternalOptions): Promise<CheckResult> {
+  async #searchLater(next: Outline, size: SearchSize, limits: Changes): Promise<CheckResult> {
     const { options, clock } = this;
-    const own = monitor(next, options.claims);
+    const own = monitor(next, options.request.claims);
     const beside = { options, clock, size, activity: "checking the other claims" };
-    const named = { ...limits, searchName: this.#nameOf(next), onDecided: onlyFailures(restating(options, own)) };
-    const found = await searchBeside(checkToEnd, own?.model ?? next, beside, named);
+    const role = { ...limits.role, searchName: this.#nameOf(next) };
+    const session = { ...limits.session, onDecided: onlyFailures(restating(options.session, own)) };
+    const found = await searchBeside(checkToEnd, own?.model ?? next, beside, { ...limits, role, session });
     return own ? restate(found, own) : found;
   }
 
   #nameOf(later: Outline): string {
-    return `${this.options.searchName ?? ""}/monitors ${this.#others.indexOf(later)}`;
+    return `${this.options.role.searchName ?? ""}/monitors ${this.#others.indexOf(later)}`;
   }
 
   /** @param why the claims that the monitors leave out are undecided */
@@ -155,21 +159,21 @@ export class MonitoredCheck {
 }
 
 /** True if a limit that the caller has not set ended the search. */
-function isOverBudget({ status, cut, counts }: CheckResult, later: InternalOptions, given: InternalOptions): boolean {
+function isOverBudget({ status, cut, counts }: CheckResult, later: Request, given: Request): boolean {
   if (status !== "incomplete") return false;
   if (cut?.kind === "max-states") return later.maxStates !== given.maxStates;
   return later.maxSteps !== given.maxSteps && counts.steps > present(later.maxSteps);
 }
 
 /** The bound may be all that makes the spec finite. So a search only for deadlocks and errors has a budget. */
-function limitsOfLater(model: Outline, first: SearchSize, options: InternalOptions): InternalOptions {
-  const { maxStates, maxSteps, maxDepth, why } = options;
-  const hasClaims = selectClaims(model, options.claims).length > 0;
-  const budget = hasClaims ? { maxStates, maxSteps } : budgetAfter(first, options);
-  return { ...budget, maxDepth, continue: options.continue, why };
+function limitsOfLater(model: Outline, first: SearchSize, request: Request): Request {
+  const { maxStates, maxSteps, maxDepth, why } = request;
+  const hasClaims = selectClaims(model, request.claims).length > 0;
+  const budget = hasClaims ? { maxStates, maxSteps } : budgetAfter(first, request);
+  return { ...budget, maxDepth, continue: request.continue, why };
 }
 
-function restating({ onDecided }: InternalOptions, monitored: Monitored | undefined): InternalOptions["onDecided"] {
+function restating({ onDecided }: Session, monitored: Monitored | undefined): Session["onDecided"] {
   return onDecided && ((found) => onDecided(found && monitored ? restateFailures(found, monitored) : found));
 }
 

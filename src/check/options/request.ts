@@ -70,6 +70,17 @@ export interface Request extends PublicRequest {
   readonly maxLookMs?: number | undefined;
 }
 
+/** What a further search inherits. */
+export const KEPT_REQUEST = [
+  ...(["claims", "continue", "engine", "symmetry", "reduce", "induct", "seed", "maxStates", "maxDepth"] as const),
+  ...(["maxSteps", "knownStates", "maxLookMs", "isTemporalAtEnd", "isTemporalOnlyIfComplete"] as const),
+];
+export const REQUEST_NAMES = [
+  ...KEPT_REQUEST,
+  ...(["why", "seconds", "hunt", "bounded", "tested", "hasOtherValues", "maySeekBugs"] as const),
+  ...(["endlessBudget", "endsAtDeadlock"] as const),
+];
+
 export interface InductOptions {
   /** Number of random states to check. Default: all type-correct states, or a sample if a type is too large. */
   readonly samples?: number | undefined;

@@ -26,3 +26,7 @@ export interface Role {
   /** See `ReduceOptions`. */
   readonly reduced?: Outline | undefined;
 }
+
+/** What a further search inherits. */
+export const KEPT_ROLE = ["searchName", "isVariant", "isPreview", "hasOtherVersion", "examinesFairness"] as const;
+export const ROLE_NAMES = [...KEPT_ROLE, "isFurtherWorker", "needsTrial", "stepsPerTurn", "reduced"] as const;

@@ -86,8 +86,8 @@ export interface Listeners {
   /** Called in each pause of the first search, before the other tasks take their turns. */
   readonly onPause?: ((paused: PausedSearch) => void) | undefined;
   /** Called before and after each further search. */
-  readonly onSearchBegin?: ((options: Request & Role) => void) | undefined;
-  readonly onSearchEnd?: ((options: Request & Role, result: CheckResult) => void) | undefined;
+  readonly onSearchBegin?: ((request: Request, role: Role, session: Session) => void) | undefined;
+  readonly onSearchEnd?: ((request: Request, result: CheckResult) => void) | undefined;
   /** True if the check may be terminated at any time. Its last progress then gives the counts of the result. */
   readonly isSupervised?: boolean | undefined;
   /** Called in some pauses of the search with all that the check knows, in case it is terminated. */

@@ -5,7 +5,7 @@ import type { Outline } from "../../engine/outline.js";
 import type { ReductionUsed } from "../../engine/reduction.js";
 import type { TraceStep } from "../../engine/result.js";
 import { specChecksum } from "../../search/packed/snapshot.js";
-import type { CheckOptions } from "../options.js";
+import type { Options, Request } from "../options.js";
 import { selectClaims } from "../select-claims.js";
 import { RealTraces } from "./real-traces.js";
 
@@ -14,7 +14,7 @@ import { RealTraces } from "./real-traces.js";
  * Only its traces are replayed on the original.
  */
 
-export interface ReduceOptions extends Pick<CheckOptions, "reduce" | "claims" | "induct" | "from"> {
+export interface ReduceOptions extends Pick<Request, "reduce" | "claims" | "induct"> {
   /** A result of `Rewriting.partialOrders`, to search in place of that of `Language.reduce`. */
   readonly reduced?: Outline | undefined;
   /** See `Language.reduce`. */
@@ -38,11 +38,12 @@ export function reduceModel(model: Outline, options: ReduceOptions): { model: Ou
 }
 
 /** A saved search goes on with the resets that it began with. */
-function reduceAsSaved<S>(make: EngineFactory<S>, original: Outline, options: ReduceOptions) {
-  const current = reduceModel(original, options);
-  const isSaved = ({ model }: typeof current): boolean => specChecksum(make(model, [])) === options.from?.head.spec;
-  if (options.from === undefined || current.used === undefined || isSaved(current)) return current;
-  const old = reduceModel(original, { ...options, hasOldResets: true });
+function reduceAsSaved<S>(make: EngineFactory<S>, original: Outline, { request, role, session }: Options) {
+  const wanted = { ...request, reduced: role.reduced };
+  const current = reduceModel(original, wanted);
+  const isSaved = ({ model }: typeof current): boolean => specChecksum(make(model, [])) === session.from?.head.spec;
+  if (session.from === undefined || current.used === undefined || isSaved(current)) return current;
+  const old = reduceModel(original, { ...wanted, hasOldResets: true });
   return isSaved(old) ? old : current;
 }
 
@@ -50,7 +51,7 @@ function reduceAsSaved<S>(make: EngineFactory<S>, original: Outline, options: Re
 export function reducedCheck<S>(
   make: EngineFactory<S>,
   original: Outline,
-  options: ReduceOptions,
+  options: Options,
 ): { readonly make: EngineFactory<S>; readonly model: Outline } {
   const { model, used } = reduceAsSaved(make, original, options);
   if (used === undefined) return { make, model };

@@ -27,9 +27,9 @@ export class SearchLimits<S> {
   }
 
   watch(leader: () => Search<S>, engine: EngineUsed): WorkBudget<S> {
-    const { options, memory } = this.#check;
-    if (engine.refused !== undefined) memory.limit = options.interpreterMemory ?? options.memory;
-    options.onMemoryLimit?.(memory.limit);
+    const { session, memory } = this.#check;
+    if (engine.refused !== undefined) memory.limit = session.interpreterMemory ?? session.memory;
+    session.onMemoryLimit?.(memory.limit);
     this.#leader = leader;
     this.#budget = new WorkBudget(this.#check, engine.name);
     return this.#budget;
@@ -42,7 +42,7 @@ export class SearchLimits<S> {
 
   /** Writes into the counters of a stopped search which of these limits has ended it. */
   explainEnd(search: Search<S>): void {
-    const { model, options, selected, memory, stop } = this.#check;
+    const { model, session, selected, memory, stop } = this.#check;
     const [{ timeBound }, { counters }] = [model, search];
     if (counters.end === "stopped" && memory.wasFull) counters.end = "memory";
     if (counters.end === "stopped" && this.#budget?.isSpent)
@@ -50,7 +50,7 @@ export class SearchLimits<S> {
     if (counters.end !== "stopped" || counters.failure !== undefined || !timeBound || !this.#isLate() || stop()) return;
     timeBound.onReached();
     // A saved search keeps its queue, and a temporal claim is undecided either way.
-    const mayExclude = options.keeper === undefined && graphClaims(model, selected).length === 0;
+    const mayExclude = session.keeper === undefined && graphClaims(model, selected).length === 0;
     if (timeBound.constraint !== undefined && mayExclude && counters.expanded > 0 && counters.unexplored > 0)
       excludeQueue(search, timeBound.constraint);
     else counters.failure = EXIT_REQUESTED;
@@ -68,7 +68,7 @@ export class SearchLimits<S> {
   #mustYield(): boolean {
     const search = this.#leader?.();
     if (search === undefined || search.counters.end !== undefined || search.verdicts.hasFailed) return false;
-    return mustYield(this.#check.options.deadline, search.counters.states);
+    return mustYield(this.#check.session.deadline, search.counters.states);
   }
 }
 

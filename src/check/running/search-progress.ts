@@ -23,13 +23,13 @@ export class SearchProgress<S> {
   }
 
   readonly report = (workers?: number): void => {
-    const { engine, options, progress, slowdowns, toRefute } = this.#check;
+    const { engine, request, progress, slowdowns, toRefute } = this.#check;
     const leader = present(this.#leader());
     const { counters } = leader.search;
     const wide = counters.wideStep && describeWideStep(counters.wideStep, engine);
     progress.report(counters, { workers, activity: this.#pauseOf(leader) ?? wide?.activity });
     if (wide !== undefined) slowdowns.announce(wide);
-    if (leader.early !== undefined && leader.early.seconds > (options.seconds ?? Infinity) / 2) {
+    if (leader.early !== undefined && leader.early.seconds > (request.seconds ?? Infinity) / 2) {
       const message = `${temporalActivityOf(engine.model, toRefute)} has taken over half of the time limit`;
       slowdowns.announce({ name: "temporal claims", message });
     }

@@ -39,7 +39,7 @@ export class WorkBudget<S> {
     private readonly check: PreparedCheck<S>,
     private readonly engineName: EngineUsed["name"],
   ) {
-    this.nextLook = Math.max(1, check.options.knownStates ?? Infinity);
+    this.nextLook = Math.max(1, check.request.knownStates ?? Infinity);
   }
 
   look(search: Search<S>): void {

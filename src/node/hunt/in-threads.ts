@@ -5,7 +5,7 @@ import { withCountsOf } from "../../agenda/hunt-account.js";
 import { MAX_STACK_ROOM } from "../../base/limits.js";
 import { switchVariables } from "../../base/shortcuts.js";
 import type { Failures } from "../../check/monitor/monitored.js";
-import type { InternalOptions } from "../../check/options.js";
+import { type InternalOptions, splitOptions } from "../../check/options.js";
 import { shortestFailureIn } from "../../check/outcome/trace.js";
 import type { Untraced } from "../../check/outcome/untraced.js";
 import { refuseUncheckable } from "../../check/temporal/uncheckable.js";
@@ -65,11 +65,8 @@ export async function huntInThreads(model: Outline, options: InternalOptions, sc
       });
   });
   try {
-    const own = await hunt(model, {
-      ...options,
-      onGoingOn,
-      signal: AbortSignal.any([ending.signal, ...(signal ? [signal] : [])]),
-    });
+    const anyEnd = AbortSignal.any([ending.signal, ...(signal ? [signal] : [])]);
+    const own = await hunt(model, splitOptions({ ...options, onGoingOn, signal: anyEnd }));
     const all = [own, ...known.values()];
     const finds = all.filter(({ status }) => status === "fails");
     const [shortest, ...others] = finds.sort((one, other) => shortestFailureIn(one) - shortestFailureIn(other));

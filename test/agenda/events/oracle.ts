@@ -3,6 +3,7 @@ import { EventSearch } from "../../../src/agenda/events/event-search.js";
 import { type PreparedEvents, prepareEvents } from "../../../src/agenda/events/prepare.js";
 import { valuesOf } from "../../../src/agenda/events/real-run.js";
 import { present } from "../../../src/base/present.js";
+import { splitOptions } from "../../../src/check/options.js";
 import type { Datum } from "../../../src/engine/datum.js";
 import type { Branch, Engine } from "../../../src/engine/engine.js";
 import type { Rung } from "../../../src/engine/result.js";
@@ -73,7 +74,7 @@ export type Agreement = "find" | "equal" | "covered" | "part" | "too large";
 /** Runs one complete search, and expects that its sentence is true. The search itself confirms a find. */
 export async function expectTrueSentence(model: Model, bounds: Omit<Plan, "deliveries">): Promise<Agreement> {
   const plan = { deliveries: 32, ...bounds };
-  const search = new EventSearch(model, {}, plan);
+  const search = new EventSearch(model, splitOptions({}), plan);
   while (!search.isOver) {
     await search.advance();
     if (search.running.search.states.size > MAX_STATES.search) return "too large";

@@ -4,7 +4,7 @@ import { Climb } from "../../../src/agenda/ladder/climb.js";
 import { type Axis, type Bounds, formatBounds } from "../../../src/base/bounds.js";
 import { present } from "../../../src/base/present.js";
 import { startClock } from "../../../src/check/clock.js";
-import type { InternalOptions } from "../../../src/check/options.js";
+import { type InternalOptions, splitOptions } from "../../../src/check/options.js";
 import { parseBounds } from "../../../src/cli/option-values.js";
 import type { Bounded, Rung } from "../../../src/engine/result.js";
 import { describeNewRungs, describeRungs } from "../../../src/report/remarks/ladder.js";
@@ -94,7 +94,7 @@ it.each([
   const ground = {
     model,
     rungs,
-    options: { signal: stop.signal },
+    options: splitOptions({ signal: stop.signal }),
     clock,
     isBeside,
     onRung() {},

@@ -10,7 +10,7 @@ import { checkRealStates } from "../../../src/check/caveats.js";
 import { checkClaims } from "../../../src/check/check-claims.js";
 import { startClock } from "../../../src/check/clock.js";
 import { listUnmet } from "../../../src/check/expectations.js";
-import type { InternalOptions } from "../../../src/check/options.js";
+import { type InternalOptions, splitOptions } from "../../../src/check/options.js";
 import type { Bounded, CheckResult, ClaimResult } from "../../../src/engine/result.js";
 import { describeRungs } from "../../../src/report/remarks/ladder.js";
 import { remarksOf } from "../../../src/report/remarks/remarks.js";
@@ -286,7 +286,8 @@ describe("the ladder", () => {
       action Up { when c == []  n += 1 }  action Put { send 1 to c }  action Get { receive _ from c }
       invariant NoWrap: n mod 65536 != 3000`);
     const rungs: Bounded[] = [];
-    const result = await new Ladder(model, { onRung: (each) => rungs.push(each) }, startClock({})).checkAlone(true);
+    const options = splitOptions({ onRung: (each) => rungs.push(each) });
+    const result = await new Ladder(model, options, startClock({})).checkAlone(true);
     expect(rungs.at(-1)?.renumbered?.claims).toEqual(["deadlock"]);
     expect(failuresOf(present(result))).toEqual(["NoWrap"]);
   });
@@ -317,7 +318,7 @@ describe("the ladder", () => {
 
   it("adds its violation to a search that is cut off, which keeps its counts", async () => {
     const model = modelOf(`${ROUNDS}invariant Small: heard < 3`);
-    const ladder = new Ladder(model, {}, startClock({}));
+    const ladder = new Ladder(model, splitOptions({}), startClock({}));
     await ladder.checkAlone(true);
     const searched = await checkClaims(model, { maxStates: 3 });
     const result = joinLadder(searched, ladder);
@@ -332,7 +333,7 @@ describe("the ladder", () => {
     const model = modelOf(
       `${ROUNDS}invariant Small: heard < 3  invariant Idle: round < 90  reachable Far: round == 80`,
     );
-    const ladder = new Ladder(model, {}, startClock({}));
+    const ladder = new Ladder(model, splitOptions({}), startClock({}));
     await ladder.checkAlone(true);
     const searched = await checkClaims(model, { maxStates: 3 });
     const decided = { Idle: "fails", Far: "holds" } as Record<string, ClaimResult["status"]>;

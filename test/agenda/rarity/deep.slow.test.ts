@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { RaritySearch } from "../../../src/agenda/rarity/rarity-search.js";
+import { splitOptions } from "../../../src/check/options.js";
 import { inputOf, listFailures, moduleOf, searchByRarity } from "./support.js";
 
 const WORK = 60_000_000;
@@ -48,7 +49,7 @@ it("strings as names need about the work of model values", async () => {
 it.each(["Leaders_right.cfg", "Bounded.cfg"])(
   "%s has no violation within 10 states",
   async (name) => {
-    const search = new RaritySearch(inputOf(name), { maxDepth: 10 });
+    const search = new RaritySearch(inputOf(name), splitOptions({ maxDepth: 10 }));
     while (!search.isOver && search.work < 4_000_000) expect(await search.advance()).toBeUndefined();
   },
   60_000,

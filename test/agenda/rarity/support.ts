@@ -2,7 +2,7 @@ import { expect } from "vitest";
 import type { Find } from "../../../src/agenda/finds.js";
 import { RaritySearch } from "../../../src/agenda/rarity/rarity-search.js";
 import { present } from "../../../src/base/present.js";
-import type { InternalOptions } from "../../../src/check/options.js";
+import { type InternalOptions, splitOptions } from "../../../src/check/options.js";
 import { engineFactoryOf, languageOf } from "../../../src/engine/abi/language.js";
 import type { Outline } from "../../../src/engine/outline.js";
 import type { Trace } from "../../../src/engine/result.js";
@@ -32,7 +32,7 @@ export function moduleOf(body: string, config = "INVARIANT Safe"): Outline {
 /** Searches until it is over, or has done this much work. */
 export async function searchByRarity(model: Outline, most: number, options: InternalOptions = {}) {
   const apart = languageOf(model).evaluating?.apart(model) ?? model;
-  const search = new RaritySearch(apart, options);
+  const search = new RaritySearch(apart, splitOptions(options));
   const finds: Find[] = [];
   while (!search.isOver && search.work < most) {
     const find = await search.advance();

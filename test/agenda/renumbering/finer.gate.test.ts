@@ -71,8 +71,8 @@ test("a check that is stopped in the finer variant is unfinished", async () => {
   const options: InternalOptions = {
     workers: 1,
     signal: stop.signal,
-    onSearchBegin: (own) => {
-      if (own.examinesFairness && ++variants === 2) stop.abort();
+    onSearchBegin: (_, role) => {
+      if (role.examinesFairness && ++variants === 2) stop.abort();
     },
   };
   const result = await check(modelOf(BATCHES + BOUND), options);

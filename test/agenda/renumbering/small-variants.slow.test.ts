@@ -3,7 +3,7 @@ import { check } from "../../../src/agenda/check.js";
 import { Attempts } from "../../../src/agenda/renumbering/attempts.js";
 import { nextMoment, takeDue } from "../../../src/agenda/renumbering/schedule.js";
 import { startClock } from "../../../src/check/clock.js";
-import type { InternalOptions } from "../../../src/check/options.js";
+import { type InternalOptions, splitOptions } from "../../../src/check/options.js";
 import { formatGrowth } from "../../../src/report/remarks/renumbering.js";
 import { textOf } from "../../support/models.js";
 import { byGroup } from "../../support/remarks.js";
@@ -67,7 +67,7 @@ test("a finite search keeps its counts, although a small variant holds", async (
 });
 
 test("plain renumbering comes first, and has a large budget before order only", () => {
-  const attempts = new Attempts(specNamed("counter"), {}, startClock({}));
+  const attempts = new Attempts(specNamed("counter"), splitOptions({}), startClock({}));
   const order: string[] = [];
   while (nextMoment(attempts) <= 3_000_000) {
     const { trial, stage } = takeDue(attempts);

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { startSearch } from "../../../src/check/choose-engine.js";
+import { splitOptions } from "../../../src/check/options.js";
 import { checkTemporalClaims } from "../../../src/check/temporal/check-temporal.js";
 import { inTimeSlices } from "../../../src/engine/time-slices.js";
 import { check, compile } from "../../../src/index.js";
@@ -45,7 +46,7 @@ refines Whole from "whole.steps"`;
   if (model === undefined) throw new Error("it does not compile");
   const engine = interpret(model, []);
   const limits = { continueAfterViolation: false, selected: [0] };
-  const { search } = startSearch({}, engine, limits, [], false);
+  const { search } = startSearch(splitOptions({}), engine, limits, [], false);
   await inTimeSlices(search, () => {});
   const options = { stop: () => true, early: undefined, progress: () => {} };
   const stopped = await checkTemporalClaims(engine, search, [0], options);

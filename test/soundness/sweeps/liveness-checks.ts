@@ -1,6 +1,6 @@
 import { present } from "../../../src/base/present.js";
 import { startSearch } from "../../../src/check/choose-engine.js";
-import type { CheckOptions } from "../../../src/check/options.js";
+import { type CheckOptions, splitOptions } from "../../../src/check/options.js";
 import type { StartedSearch } from "../../../src/check/search.js";
 import { assumedOn } from "../../../src/check/temporal/assumed-fairness.js";
 import { engineFactoryOf } from "../../../src/engine/abi/language.js";
@@ -65,7 +65,7 @@ export async function checkAndKeepGraph(model: Outline, given: CheckOptions) {
     };
   };
   const result = await checkWith(engineFactoryOf(model, options.engine), model, options, (engine, ...rest) =>
-    watch(startSearch(options, engine, ...rest), (state) => engine.values(state)),
+    watch(startSearch(splitOptions(options), engine, ...rest), (state) => engine.values(state)),
   );
   return { result, ...present(read)() };
 }

@@ -1,6 +1,6 @@
 import { present } from "../../../src/base/present.js";
 import { startSearch, withSwitches } from "../../../src/check/choose-engine.js";
-import type { CheckOptions } from "../../../src/check/options.js";
+import { type CheckOptions, splitOptions } from "../../../src/check/options.js";
 import type { GraphWithPredicates } from "../../../src/check/outcome/search-result.js";
 import { ReferenceSearch } from "../../../src/check/reference-search.js";
 import type { StartedSearch } from "../../../src/check/search.js";
@@ -61,7 +61,7 @@ export function statesOf(model: Outline) {
 
 /** Checks a model, and also describes its state graph: few wrong steps or atoms would change a verdict. */
 export async function checkWithGraph(model: Outline, wanted: CheckOptions, packed: PackedOptions = {}) {
-  const options = withSwitches(wanted);
+  const options = withSwitches(wanted, wanted);
   let describe = (): readonly string[] => [];
   const watched = <S>(started: StartedSearch<S>): StartedSearch<S> => {
     const { search, lowerable } = started;
@@ -79,7 +79,7 @@ export async function checkWithGraph(model: Outline, wanted: CheckOptions, packe
     };
   };
   const result = await checkWith(engineFactoryOf(model, options.engine), model, options, (engine, limits, ...rest) =>
-    watched(startSearch(options, engine, { ...limits, ...packed, from: limits.from }, ...rest)),
+    watched(startSearch(splitOptions(options), engine, { ...limits, ...packed, from: limits.from }, ...rest)),
   );
   return { result, graph: describe() };
 }

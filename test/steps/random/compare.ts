@@ -1,9 +1,8 @@
 import { check } from "../../../src/agenda/check.js";
 import { Source } from "../../../src/base/source.js";
 import { checkWithCaveats } from "../../../src/check/caveats.js";
-import { checkClaims } from "../../../src/check/check-claims.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
-import type { CheckOptions } from "../../../src/check/options.js";
+import { type CheckOptions, type Options, splitOptions } from "../../../src/check/options.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
 import type { CompiledModel } from "../../../src/engine/abi/abi.js";
 import { Unsupported } from "../../../src/engine/abi/unsupported.js";
@@ -104,8 +103,8 @@ export async function byCompiled(
   const threads = workers > 1 ? more.threads?.() : undefined;
   let asked = 0;
   const spill = isSpilling ? { disk: new Shelf(), spillNow: () => asked++ % 3 > 0 } : {};
-  const checkFirst = (first: CheckOptions) =>
-    checkWith(interpret, model, first, (engine, limits, claims, reduces) => {
+  const checkFirst = ({ request, role, session }: Options) =>
+    checkWith(interpret, model, { ...request, ...role, ...session }, (engine, limits, claims, reduces) => {
       const compiled = fromCopy(
         compileModel(programOf(broken ?? (engine.model as Model)), claims, { isReduced: reduces }),
         broken ?? model,
@@ -125,7 +124,7 @@ export async function byCompiled(
       };
     });
   const found = await outcomeOf(() =>
-    checkWithCaveats(withoutFinerSteps(model), options(mayContinue, maxStates), checkFirst, checkClaims),
+    checkWithCaveats(withoutFinerSteps(model), splitOptions(options(mayContinue, maxStates)), checkFirst),
   );
   threads?.end();
   return found;

@@ -27,7 +27,7 @@ test("a hunt with `continue` reports the errors and deadlocks of a search", { ti
     expect([new Set(hunted.errors), hunted.claims], `spec ${seed}`).toEqual([new Set(passed.errors), passed.claims]);
 
     const isCalm = seed % 2 === 0;
-    const { engine, compiled } = prepareWalkers({ ...model, passed }, { claims: [], isCalm });
+    const { engine, compiled } = prepareWalkers({ ...model, passed }, { claims: [] }, { isCalm });
     const walk = (walker: Walker) =>
       Array.from({ length: 20 }, (_, run) => {
         const each = new Walk(walker, { seed: run, length: 20, calmShare: Number(isCalm) }, 0);

@@ -61,7 +61,7 @@ describe("VIEW", () => {
     const engines: unknown[] = [];
     const result = await check(modelOf(queued, "VIEW Seen INVARIANT NotThree PROPERTY Queued"), {
       continue: true,
-      onSearchBegin: ({ searchName, engine }) => void (searchName === "without view" && engines.push(engine)),
+      onSearchBegin: (request, role) => void (role.searchName === "without view" && engines.push(request.engine)),
     });
     expect([result.engine.name, statuses(result).NotThree, engines]).toEqual(["reference", "fails", ["reference"]]);
   });

@@ -2,6 +2,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { check } from "../../../src/agenda/check.js";
 import { present } from "../../../src/base/present.js";
 import { startSearch } from "../../../src/check/choose-engine.js";
+import { splitOptions } from "../../../src/check/options.js";
 import { checkTemporalClaims } from "../../../src/check/temporal/check-temporal.js";
 import { EarlyRefutation, refutable } from "../../../src/check/temporal/early-refutation.js";
 import { languageOf } from "../../../src/engine/abi/language.js";
@@ -70,7 +71,7 @@ test.each([
 test("a graph that is checked during the search continues with the later entries", async () => {
   const model = modelOf(WHEELS, "", { config: { name: "M.cfg", text: "SPECIFICATION Fair PROPERTY Passes" } });
   const [engine, selected] = [languageOf(model).engine(model, []), refutable(model, [...model.claims.keys()])];
-  const { search } = startSearch({}, engine, { selected, continueAfterViolation: false }, [], false);
+  const { search } = startSearch(splitOptions({}), engine, { selected, continueAfterViolation: false }, [], false);
   const [expand, grow] = [vi.spyOn(GraphBlock.prototype, "expand"), vi.spyOn(GraphBuilder.prototype, "grow")];
   const early = new EarlyRefutation(engine, present(search.pausable), selected, () => false, 4);
   await inTimeSlices(early, () => {});

@@ -4,6 +4,7 @@ import { Attempts } from "../../../../src/agenda/renumbering/attempts.js";
 import { present } from "../../../../src/base/present.js";
 import { startClock } from "../../../../src/check/clock.js";
 import { HangSearch } from "../../../../src/check/hangs/hang-search.js";
+import { splitOptions } from "../../../../src/check/options.js";
 import type { Outline } from "../../../../src/engine/outline.js";
 import type { ClaimResult } from "../../../../src/engine/result.js";
 import { describeAttempt } from "../../../../src/report/remarks/renumbering.js";
@@ -46,7 +47,7 @@ it("names a constraint on a mailbox that is empty where the loop begins", async 
 describe("the lasso of a variant", () => {
   /** Returns what following the lassos finds, before and after the search without guesses. */
   async function follow(model: Outline) {
-    const attempts = new Attempts(model, { maySeekBugs: true }, startClock({}));
+    const attempts = new Attempts(model, splitOptions({ maySeekBugs: true }), startClock({}));
     const search = new HangSearch(model, [0], { seed: 0, lassos: attempts.lassos, isRisingOnly: true });
     const followAll = async (): Promise<ClaimResult | undefined> => {
       const found = attempts.lassos.size > 0 ? await search.advance() : undefined;
