@@ -101,7 +101,7 @@ describe("the manual", () => {
     expect(entries.filter((entry) => !/\.md\): \S+ \S/.test(entry))).toEqual([]);
   });
 
-  it("names old releases only in the changelog and the page on upgrades", () => {
+  it("names old releases only in the changelog", () => {
     const [, previous = ""] = read("CHANGELOG.md").match(/(?<=^## 0\.)\d+/gm) ?? [];
     const releases = Array.from({ length: Number(previous) }, (_, at) => `0.${at + 1}.0`);
     expect(releases).toContain("0.12.0");
@@ -109,7 +109,7 @@ describe("the manual", () => {
       /\b(earlier|older|old|previous) releases?\b/i.test(line) ||
       (line.match(/\d+(\.\d+)+/g) ?? []).some((version) => releases.includes(version));
     const remarks = pages
-      .filter((page) => page !== "CHANGELOG.md" && page !== "docs/upgrading.md")
+      .filter((page) => page !== "CHANGELOG.md")
       .flatMap((page) =>
         readProse(page)
           .split("\n")
