@@ -33,9 +33,9 @@ ${rest}`;
 const SMALL = "invariant Small: n <= Most\n";
 const ZERO = "invariant Zero: n == 0\n";
 const RETURNS = "always possible Returns: n == 0\n";
-const VACUOUS = "invariant Vacuous: n > 5 => n == 7\n";
-/** Has the warning W0104. */
-const WARNED = "def stays(now0) = always (now0 => n < 5)\nproperty Stays: stays(n == 0)\n";
+const VACUOUS = `${SMALL}invariant Vacuous: n > 5 => n == 7\n`;
+/** Has the warning W0104, and no finding. */
+const WARNED = `${SMALL}def stays(c) = always (c => n < 5)\nproperty Stays: stays(n == 0)\n`;
 
 describe("the exit status", () => {
   it.each([
@@ -67,6 +67,7 @@ describe("the exit status", () => {
     ["of runs that end before it", "simulate", SMALL, "--seed 1 --runs 1 --const Most=1 --steps 1", 0],
     ["of an inductive invariant", "induct", SMALL, "--claim Small --workers 1", 0],
     ["of an error in a step", "induct", `action Test { assert n != 7 }\n${SMALL}`, "--claim Small --workers 1", 1],
+    ["of an error in the invariant", "induct", "invariant I: 6 div (9 - n) >= 0", "--claim I --workers 1", 1],
   ])("%s: %s, case %$", async (_, command, rest, flags, status) => {
     const outcome = await everystep(command, counter(rest), flags);
     expect(outcome.status, outcome.stdout).toBe(status);
