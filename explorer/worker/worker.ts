@@ -15,12 +15,12 @@ addEventListener("message", async ({ data }: MessageEvent<Request>) => {
   if ("cancel" in data) return running.get(id)?.abort();
   const controller = new AbortController();
   running.set(id, controller);
+  using cleanUp = new DisposableStack();
+  cleanUp.defer(() => running.delete(id));
   try {
     const context: Context<unknown> = { signal: controller.signal, progress: (progress) => reply({ id, progress }) };
     reply({ id, value: await table.get(data.name)?.(data.argument as never, context) });
   } catch (error) {
     reply({ id, error: error instanceof Error ? error.message : String(error) });
-  } finally {
-    running.delete(id);
   }
 });
