@@ -47,6 +47,7 @@ const BUGS: [recipe: string, model: string, claim: string, right: string, wrong:
   ["disk", "ordered", "Durable", "fsync()\n  reply", "\n  reply"],
   ["transaction", "serializable", "SomeoneOnCall", "version + 1", "version"],
   ["handlers", "careful", "NoLeak", "finish: free += 1", "finish: if r in answered { free += 1 }"],
+  ["cancel", "careful", "NoLeak", "if not CleansUp", "if CleansUp"],
   ["versions", "careful", "NoLostUpdate", "version: seen.version + 1", "version: seen.version"],
   ["controller", "fixed_names", "Settles", "pods -= {name}\n  send pods to watch", "pods -= {name}"],
   ["cache_aside", "versioned", "Fresh", "deletedAt := version", "deletedAt := replica"],
@@ -85,6 +86,13 @@ describe("the recipes", () => {
 
   it.each(BUGS)("%s, model %s: %s fails if `%s` becomes `%s`", async (recipe, model, claim, right, wrong) => {
     expect(await statusOf(edited(recipe, right, wrong), model, claim)).toBe("fails");
+  });
+
+  it("show a leak after a cancellation as a deadlock, which needs the guard of `Cancel`", async () => {
+    const deadlockOf = (text: string) => statusOf(`${text}model m with CleansUp = false { }`, "m", "deadlock");
+    const withoutClaims = (text = "") => text.replace(/^(invariant|model) .*\n?/gm, "");
+    expect(await deadlockOf(withoutClaims(recipes.get("cancel")))).toBe("fails");
+    expect(await deadlockOf(withoutClaims(edited("cancel", "when r not in cancelled", "")))).toBe("holds");
   });
 
   it("do not stop the system to bound its history", async () => {
