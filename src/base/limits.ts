@@ -1,177 +1,146 @@
 export interface Limit {
   readonly name: string;
   readonly value: number;
-  readonly unit: string;
   /** What happens beyond the limit, in Markdown. */
   readonly beyond: string;
 }
 
-/** All limits that a user can reach. docs/internals/sizes.md is generated from them. */
+/** All limits that a user can reach. docs/limits/sizes.md is generated from them. */
 export const limits = {
   fileSize: {
-    name: "Size of a spec",
+    name: "Bytes of a spec",
     value: 2 ** 22,
-    unit: "bytes",
-    beyond: "The command refuses the file with [E0707](errors/E0707.md) and reads no further.",
+    beyond: "[E0707](errors/E0707.md)",
   },
   dataSize: {
-    name: "Size of a data file that a TLA+ module reads",
+    name: "Bytes of a data file that a TLA+ module reads",
     value: 2 ** 27,
-    unit: "bytes",
-    beyond: "The file is refused with [E0707](errors/E0707.md).",
+    beyond: "[E0707](errors/E0707.md)",
   },
   runSize: {
-    name: "Size of a saved run, packed or unpacked",
+    name: "Bytes of a saved run, packed or unpacked",
     value: 2 ** 28,
-    unit: "bytes",
-    beyond: "`trace` refuses the file.",
+    beyond: "refused",
   },
   nesting: {
     name: "Nesting of brackets, blocks, quantifiers, types or patterns",
     value: 400,
-    unit: "levels",
-    beyond: "The spec is refused with [E0105](errors/E0105.md), a TLA+ module with [E0854](errors/E0854.md).",
+    beyond: "[E0105](errors/E0105.md), [E0854](errors/E0854.md)",
   },
   levels: {
     name: "Nesting, if each `-`, `*`, `=>`, `not`, `else if`, `let`, field or index in a chain also counts as a level",
     value: 2000,
-    unit: "levels",
-    beyond: "The spec is refused with [E0105](errors/E0105.md), a TLA+ module with [E0854](errors/E0854.md).",
+    beyond: "[E0105](errors/E0105.md), [E0854](errors/E0854.md)",
   },
   names: {
     name: "Names that one quantifier, comprehension, `pick`, `for` or action binds",
     value: 2000,
-    unit: "names",
-    beyond: "The spec is refused with [E0105](errors/E0105.md).",
+    beyond: "[E0105](errors/E0105.md)",
   },
   definitions: {
     name: "Definitions, constants or types in a chain, each of which uses the next",
     value: 1000,
-    unit: "declarations",
-    beyond: "The spec is refused with [E0223](errors/E0223.md).",
+    beyond: "[E0223](errors/E0223.md)",
   },
   recursion: {
     name: "Recursive calls in progress at one time",
     value: 1000,
-    unit: "calls",
-    beyond: "The evaluation is an error in the step or the claim. The report lists the calls.",
+    beyond: "an error of the step",
   },
   expansions: {
     name: "Uses of macros, including those inside other macros",
     value: 10_000,
-    unit: "uses",
-    beyond: "The spec is refused with [E0225](errors/E0225.md).",
+    beyond: "[E0225](errors/E0225.md)",
   },
   callDepth: {
     name: "Calls of procedures that a process has in progress",
     value: 128,
-    unit: "calls",
-    beyond: "The spec is refused with [E0523](errors/E0523.md).",
+    beyond: "[E0523](errors/E0523.md)",
   },
   copiedLabels: {
     name: "Labels of procedures, with a copy for each chain of calls in the text",
     value: 2000,
-    unit: "labels",
-    beyond: "The spec is refused with [E0523](errors/E0523.md).",
+    beyond: "[E0523](errors/E0523.md)",
   },
   copiedStatements: {
     name: "Statements and uses of arguments, with their copies, in processes with calls, `break` or `continue`",
     value: 50_000,
-    unit: "statements",
-    beyond: "The spec is refused with [E0523](errors/E0523.md).",
+    beyond: "[E0523](errors/E0523.md)",
   },
   tlaDefinitions: {
     name: "Definitions of TLA+ modules, with a copy for each instance",
     value: 200_000,
-    unit: "definitions",
-    beyond: "The spec is refused with [E0908](errors/E0908.md).",
+    beyond: "[E0908](errors/E0908.md)",
   },
   number: {
     name: "A number in a spec, and the result of arithmetic",
     value: Number.MAX_SAFE_INTEGER,
-    unit: "",
-    beyond:
-      "The number is refused with [E0121](errors/E0121.md). A larger result is an error in the step or the claim.",
+    beyond: "[E0121](errors/E0121.md)",
   },
   storedNumber: {
     name: "A number in a variable of type `int`",
     value: 2 ** 31 - 1,
-    unit: "",
-    beyond:
-      "The assignment is an error in the step. The least number is -2,147,483,648. " +
-      "A range, such as `0..100000000000`, may have larger numbers.",
+    beyond: "an error of the step",
   },
   setSize: {
     name: "Elements of one set",
     value: 1_000_000,
-    unit: "elements",
-    beyond: "The evaluation is an error in the step or the claim.",
+    beyond: "an error of the step",
   },
   orders: {
     name: "Orders of calls with different effects that explain one history",
     value: 5000,
-    unit: "orders",
-    beyond: "The `linearizable` claim is undecided, unless another history breaks it.",
+    beyond: "undecided",
   },
   states: {
     name: "States of one search on one machine",
     value: 2 ** 32 - 1,
-    unit: "states",
-    beyond: "The search ends as incomplete, with exit status 3.",
+    beyond: "incomplete",
   },
   testedSteps: {
     name: "Steps and initial states of a model that [tests a program](testing.md#testing-a-program)",
     value: 500_000,
-    unit: "steps",
-    beyond: "The model is refused with [E0793](errors/E0793.md). With a budget, the nearest steps are tested.",
+    beyond: "[E0793](errors/E0793.md)",
   },
   writtenSteps: {
     name: "Steps in all files of `everystep paths`",
     value: 10_000_000,
-    unit: "steps",
-    beyond: "The model is refused with [E0793](errors/E0793.md), unless `--max-steps` is given.",
+    beyond: "[E0793](errors/E0793.md)",
   },
   runLines: {
     name: "Lines of a `run`",
     value: 1000,
-    unit: "lines",
-    beyond: "The run is refused with [E0660](errors/E0660.md).",
+    beyond: "[E0660](errors/E0660.md)",
   },
   runStates: {
     name: "States that fit a line of a `run`, or that one `until` visits",
     value: 200_000,
-    unit: "states",
-    beyond: "The run fails at that line.",
+    beyond: "the run fails",
   },
   runSteps: {
     name: "Steps that are tried for all lines of a `run`",
     value: 2_000_000,
-    unit: "steps",
-    beyond: "The run fails at that line.",
+    beyond: "the run fails",
   },
   logLine: {
-    name: "Length of one line of a [log](testing.md#logs)",
+    name: "Characters in one line of a [log](testing.md#logs)",
     value: 2 ** 24,
-    unit: "characters",
-    beyond: "The log is refused with [E0791](errors/E0791.md).",
+    beyond: "[E0791](errors/E0791.md)",
   },
   itfSize: {
-    name: "Size of a log in ITF",
+    name: "Characters of a log in ITF",
     value: 2 ** 28,
-    unit: "characters",
-    beyond: "The log is refused with [E0791](errors/E0791.md). JSON lines have no such limit.",
+    beyond: "[E0791](errors/E0791.md)",
   },
   workers: {
     name: "Threads of one search (`--workers`)",
     value: 64,
-    unit: "threads",
-    beyond: "The option is refused.",
+    beyond: "refused",
   },
   partitions: {
     name: "Partitions of a search on a cluster (`--partitions`)",
     value: 4096,
-    unit: "partitions",
-    beyond: "The option is refused. `--machines` gives at most this number.",
+    beyond: "refused",
   },
 } as const satisfies Record<string, Limit>;
 

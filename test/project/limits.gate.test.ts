@@ -4,15 +4,15 @@ import { expect, it } from "vitest";
 import { type Limit, limits } from "../../src/base/limits.js";
 import { root } from "../support/command.js";
 
-/* `-u` writes the table of docs/internals/sizes.md. */
+/* `-u` writes the table of docs/limits/sizes.md. */
 
-const path = join(root, "docs/internals/sizes.md");
+const path = join(root, "docs/limits/sizes.md");
 
-function row({ name, value, unit, beyond }: Limit): string {
-  return `| ${name} | ${`${value.toLocaleString("en")} ${unit}`.trim()} | ${beyond} |`.replaceAll("](", "](../");
+function row({ name, value, beyond }: Limit): string {
+  return `| ${name} | ${value.toLocaleString("en")} | ${beyond} |`.replaceAll("](", "](../");
 }
 
-it("docs/internals/sizes.md has the limits of the code", async () => {
+it("docs/limits/sizes.md has the limits of the code", async () => {
   const text = readFileSync(path, "utf8");
   const table = ["| what | limit | beyond it |", "| --- | ---: | --- |", ...Object.values(limits).map(row)].join("\n");
   const updated = text.replace(/^\| what \| limit[\s\S]*?\n(?!\|)/m, () => `${table}\n`);

@@ -63,10 +63,10 @@ describe("the manual", () => {
 
   it("lists each page in its contents, and begins each that teaches with a picture", () => {
     const chapters = linksOf("docs/tutorial/README.md").filter(({ path }) => path.startsWith("docs/tutorial/"));
-    const listed = [...chapters, ...linksOf("docs/contents.md")]
+    const listed = [...chapters, ...linksOf("docs/README.md")]
       .map(({ path }) => path)
       .filter((path) => path.endsWith(".md"));
-    const own = pages.filter((page) => /^docs\/(?!errors\/|internals\/|teaching\/labs\/|README|contents)/.test(page));
+    const own = pages.filter((page) => /^docs\/(?!errors\/|internals\/|teaching\/labs\/|README)/.test(page));
     expect(own.filter((page) => !listed.includes(page))).toEqual([]);
     // Readers of these two came for a command.
     const settingUp = ["docs/install.md", "docs/editors.md"];
@@ -83,10 +83,26 @@ describe("the manual", () => {
     expect(next).toEqual([...addresses, "algorithms/dijkstra.html"]);
   });
 
-  it("has at most 75,000 words, and 25 links on its front page", () => {
+  it("has at most 75,000 words", () => {
     const counted = pages.filter((page) => /^docs\/(?!errors\/|internals\/)/.test(page));
     expect(counted.flatMap((page) => read(page).match(/\S+/g) ?? []).length).toBeLessThanOrEqual(75_000);
-    expect(linksOf("docs/README.md").length).toBeLessThanOrEqual(25);
+  });
+
+  it("sends a user into internals/ only for a design or an argument, and says so", () => {
+    const isReference = (link: string): boolean =>
+      !/^\[[^\]]*\b(design|argument|architecture|internals)\b[^\]]*\]/i.test(link);
+    const referencesOf = (text: string): string[] =>
+      (text.match(/(\[[^\]\n]*\]\()?[\w./]*\binternals\/[^\s)`"]*/g) ?? []).filter(isReference);
+    expect(
+      referencesOf("[the options](../internals/a.md#b), [its design](internals/a.md), docs/internals/c.md"),
+    ).toEqual(["[the options](../internals/a.md#b", "docs/internals/c.md"]);
+    const forUsers = [...pages, "specs/README.md", "skills/everystep/SKILL.md"].filter(
+      (page) => !page.startsWith("docs/internals/"),
+    );
+    expect(forUsers.flatMap((page) => referencesOf(read(page)).map((link) => `${page}: ${link}`))).toEqual([]);
+    const isPrinted = (line: string): boolean => line.includes("internals/") && !/^\s*(\/?\*|\/\/)/.test(line);
+    const printing = files.filter((path) => /^src\/.*\.ts$/.test(path) && read(path).split("\n").some(isPrinted));
+    expect(printing).toEqual([]);
   });
 
   it("has a skill of at most 1,200 words, whose name is that of its folder", () => {
@@ -96,7 +112,7 @@ describe("the manual", () => {
   });
 
   it("says in its contents what each page is for", () => {
-    const entries = read("docs/contents.md").match(/^ *- .*/gm) ?? [];
+    const entries = read("docs/README.md").match(/^ *- .*/gm) ?? [];
     expect(entries.length).toBeGreaterThan(30);
     expect(entries.filter((entry) => !/\.md\): \S+ \S/.test(entry))).toEqual([]);
   });

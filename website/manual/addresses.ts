@@ -4,7 +4,6 @@ import { isBundled, isFile } from "./repository.js";
 /* Maps paths of the repository to addresses, which start at the folder of the manual. */
 
 export const FRONT_PAGE = "docs/README.md";
-export const CONTENTS = "docs/contents.md";
 export const ERRORS = "docs/errors/README.md";
 export const EXPLORER = "../explorer.html";
 

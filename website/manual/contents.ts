@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { addressOf, CONTENTS, FRONT_PAGE } from "./addresses.js";
+import { addressOf, FRONT_PAGE } from "./addresses.js";
 import { read } from "./repository.js";
 
 const TUTORIAL = "docs/tutorial/README.md";
@@ -15,9 +15,9 @@ export interface Part {
   readonly entries: Entry[];
 }
 
-/** Reads the table of contents: headings with lists of links, which have at most two levels. */
+/** Reads the table of contents on the front page: headings with lists of links, which have at most two levels. */
 export function readContents(): Part[] {
-  const [, ...parts] = read(CONTENTS).split(/^## /m);
+  const [, ...parts] = read(FRONT_PAGE).split(/^## /m);
   return parts.map((text) => {
     const entries: Entry[] = [];
     for (const [, indent, title = "", link = ""] of text.matchAll(/^( *)- \[(.+?)\]\((.+?)\)/gm)) {

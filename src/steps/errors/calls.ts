@@ -132,7 +132,8 @@ export function callsTooDeep(span: Span): Diagnostic {
 }
 
 export function tooManyCopies(span: Span, limit: "copiedLabels" | "copiedStatements"): Diagnostic {
-  const { value, unit } = limits[limit];
+  const { value } = limits[limit];
+  const unit = limit === "copiedLabels" ? "labels" : "statements";
   return error("E0523", span, `calls and jumps expand to more than ${value.toLocaleString("en-US")} ${unit}`, {
     hint:
       limit === "copiedLabels"
