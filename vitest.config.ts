@@ -9,12 +9,12 @@ import { SHORT_RUN_FLAGS } from "./test/support/short-runs.js";
 const mocks = ["test/**/*.mocks.?(*.)test.ts"];
 
 /** These cannot share a process: V8 would go on optimising their huge specs. */
-const large = ["test/steps/{random,metamorphic}/*.test.ts", "test/project/corpus.slow.test.ts"];
+const large = ["test/core/language/{random,metamorphic}/*.test.ts", "test/project/corpus.slow.test.ts"];
 
 /** The built package, its threads and the extension. Each file has a process without flags, as a user has. */
 const built = [
   "test/{cli,project,stored}/**/*.test.ts",
-  "test/{search,tla}/**/*workers.?(*.)test.ts",
+  "test/{speed/search,tla}/**/*workers.?(*.)test.ts",
   "editors/vscode/test/**/*.test.ts",
 ];
 

@@ -32,7 +32,7 @@ async function modelOf(bug) {
   const [file, choice = ""] = bug.split(":");
   const text = readFileSync(file, "utf8");
   if (file.endsWith(".tla")) {
-    const { compileTla } = await import("../dist/languages/tla/index.js");
+    const { compileTla } = await import("../dist/features/assembly/tla/index.js");
     const name = file.replace(/tla$/, "cfg");
     return compileTla(text, { name: file, config: { name, text: readFileSync(name, "utf8") } }).model;
   }
@@ -46,7 +46,7 @@ async function modelOf(bug) {
 async function seek(bug, seed, patience) {
   // With the flags of the command, V8 spends less time on optimising. The library still starts more slowly.
   (await import("../.modules/cli/supervisor/optimiser.js")).optimiseJavaScriptLater();
-  const { check } = await import("../dist/agenda/check.js");
+  const { check } = await import("../dist/features/assembly/check.js");
   const model = await modelOf(bug);
   const interrupt = new AbortController();
   let found;

@@ -10,8 +10,8 @@ import { median } from "./rounds.mjs";
 import { grouped, markdown } from "./table.mjs";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
-const LOCKS = "test/steps/memory/locks";
-const TRAPS = "test/steps/memory/traps";
+const LOCKS = "test/features/memory/locks";
+const TRAPS = "test/features/memory/traps";
 const BY_HAND = "bench/models/memory/dijkstra_by_hand.steps";
 const BAKERY = "bench/models/memory/bakery.steps";
 

@@ -262,8 +262,8 @@ export const models = [
   },
   {
     name: "saga, 2 orders",
-    spec: "test/steps/procedures/pairs/saga.steps",
-    expansion: "test/steps/procedures/pairs/saga.expanded.steps",
+    spec: "test/core/language/procedures/pairs/saga.steps",
+    expansion: "test/core/language/procedures/pairs/saga.expanded.steps",
     constants: { Orders: 2, MaxTries: 1, Tombstones: true },
     states: 3_624_072,
     steps: 12_553_638,

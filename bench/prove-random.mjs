@@ -4,8 +4,8 @@ import { load } from "./load-test.mjs";
 
 const [count = 2000, first = 0] = process.argv.slice(2).map(Number);
 
-const { proveBesideCheck } = await load("prove/tla/beside-check.ts");
-const solver = await (await load("prove/support.ts")).testSolver();
+const { proveBesideCheck } = await load("tools/prove/tla/beside-check.ts");
+const solver = await (await load("tools/prove/support.ts")).testSolver();
 if (count === 1) console.log((await load("tla/random/provable.ts")).randomProvable(first));
 
 const counts = { proved: 0, fails: 0, undecided: 0, refused: 0, unchecked: 0, wrong: 0, crashed: 0 };

@@ -5,10 +5,10 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { runInNewContext } from "node:vm";
+import { languageOf } from "../dist/features/assembly/languages.js";
+import { compileTla } from "../dist/features/assembly/tla/index.js";
 import { check, compile } from "../dist/index.js";
-import { compileTla } from "../dist/languages/tla/index.js";
-import { languageOf } from "../dist/languages.js";
-import { translate } from "../dist/prove/tla/translate/translate.js";
+import { translate } from "../dist/tools/prove/tla/translate/translate.js";
 
 const MAX_STEPS = 3000;
 const MAX_INITIAL = 25_000;

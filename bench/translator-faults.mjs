@@ -2,7 +2,7 @@
 //
 //   node bench/translator-faults.mjs [MODULE…]
 //
-// The last column of the table names modules of test/prove/tla/late-faults.ts. No solver runs.
+// The last column of the table names modules of test/tools/prove/tla/late-faults.ts. No solver runs.
 import { mkdtempSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
@@ -18,7 +18,7 @@ async function loadWith(bug, folder) {
   const file = join(folder, `${bug.number}.cjs`);
   const text = bug.file && textWith(bug);
   await build({
-    input: join(root, "test/prove/tla/late-faults.ts"),
+    input: join(root, "test/tools/prove/tla/late-faults.ts"),
     plugins: [{ name: "plant", load: (path) => (path === join(root, bug.file) ? text : undefined) }],
     platform: "node",
     output: { file, format: "cjs", codeSplitting: false },

@@ -1,5 +1,5 @@
 import type { StepperState, StepperStep } from "everystep";
-import { checksum } from "../src/base/text-checksum.js";
+import { checksum } from "../src/core/base/text-checksum.js";
 import type { LastMove } from "./types.js";
 
 /*

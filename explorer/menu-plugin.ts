@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "vite";
-import { resolvePath } from "../src/base/sources/paths.js";
-import { otherFiles } from "../src/steps/syntax/spec-graph.js";
+import { resolvePath } from "../src/core/base/sources/paths.js";
+import { otherFiles } from "../src/core/language/syntax/spec-graph.js";
 import { ALGORITHMS, algorithmOf } from "./algorithms.js";
 import type { MenuGroup, MenuItem } from "./menu.js";
 

@@ -17,7 +17,7 @@ const noProver: Plugin = {
   enforce: "pre",
   resolveId: (source, importer) =>
     ["./solver.js", "./proof.js", "./proof-supervisor.js", "./run-proof.js"].includes(source) &&
-    /\/(explorer\/worker|src\/lab)\//.test(normalizePath(importer ?? ""))
+    /\/(explorer\/worker|src\/tools\/lab)\//.test(normalizePath(importer ?? ""))
       ? normalizePath(fileURLToPath(new URL("worker/without-solver.ts", import.meta.url)))
       : undefined,
 };

@@ -1,4 +1,4 @@
-import type { Palette } from "../src/pictures/space-time/shapes.js";
+import type { Palette } from "../src/tools/pictures/space-time/shapes.js";
 
 /** The colours of theme.css, for diagrams. */
 export const PALETTE: Palette = {

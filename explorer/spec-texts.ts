@@ -1,4 +1,4 @@
-import { languageOfFile } from "../src/engine/language.js";
+import { languageOfFile } from "../src/core/contracts/language.js";
 import type { SpecInput } from "./types.js";
 
 /*

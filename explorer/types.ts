@@ -1,8 +1,8 @@
 import type { StepperState, StepperStep } from "everystep";
-import type { SpecData } from "../src/base/spec-data.js";
-import type { Rising } from "../src/engine/result.js";
-import type { DataNames } from "../src/report/sharing/data-names.js";
-import type { SpecWithData } from "../src/report/sharing/short-paths.js";
+import type { DataNames } from "../src/check/report/sharing/data-names.js";
+import type { SpecWithData } from "../src/check/report/sharing/short-paths.js";
+import type { SpecData } from "../src/core/base/spec-data.js";
+import type { Rising } from "../src/core/contracts/result.js";
 
 /* Types that the page and its workers share. */
 

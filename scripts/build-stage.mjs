@@ -19,7 +19,7 @@ const stages = {
     const ohm = join(dirname(resolve("@ohm-js/cli")), "index.js");
     run([ohm, "generateBundles", "--esm", "--withTypes", "everystep.ohm"], workshop);
     for (const name of ["everystep.ohm-bundle.js", "everystep.ohm-bundle.d.ts"])
-      write(`src/steps/syntax/generated/${name}`, readFileSync(join(workshop, name)));
+      write(`src/core/language/syntax/generated/${name}`, readFileSync(join(workshop, name)));
   },
   async modules() {
     const { compileModules } = await import("./modules.mjs");
@@ -34,7 +34,9 @@ const stages = {
     const all = join(workshop, "declarations");
     const tsc = join(dirname(resolve("typescript/package.json")), "bin/tsc");
     run([tsc, "-p", "tsconfig.build.json", "--noCheck", "--emitDeclarationOnly", "--outDir", all]);
-    cpSync(join(root, "src/steps/syntax/generated"), join(all, "steps/syntax/generated"), { recursive: true });
+    cpSync(join(root, "src/core/language/syntax/generated"), join(all, "core/language/syntax/generated"), {
+      recursive: true,
+    });
     for (const [name, text] of neededDeclarations(all)) write(`dist/${name}`, text);
   },
   async command() {

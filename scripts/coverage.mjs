@@ -7,10 +7,11 @@ import { executedWords, placesOf } from "./executed-code.mjs";
 import { filesIn, root } from "./stages.mjs";
 
 const FOLDERS = [
-  ...["check", "search", "liveness", "steps/lower", "steps/monitor", "steps/reduce", "steps/partial-order"],
-  ...["interpreter", "compiler", "symmetry", "values"].map((name) => `typed/${name}`),
+  ...["language/lower", "model/values", "interpreter", "search", "verdict"].map((name) => `core/${name}`),
+  ...["compiler", "search", "symmetry"].map((name) => `speed/${name}`),
+  ...["check", "features/linearizable", "features/reduce"],
   ...["evaluate", "memo", "lower", "packed", "values", "temporal"].map((name) => `tla/${name}`),
-  ...["check", "encode", "guard", "progress/rule"].map((name) => `prove/${name}`),
+  ...["check", "encode", "guard", "progress/rule"].map((name) => `tools/prove/${name}`),
 ];
 const LISTING = "coverage/unexecuted.txt";
 const SHOWN_FILES = 15;

@@ -9,7 +9,7 @@ const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const usage = `npm run fuzz -- --minutes 30             with a seed of its own, which it prints
 npm run fuzz -- --minutes 30 --seed 7
 npm run fuzz -- --specs 1 --seed 1234    one spec once more
-npm run fuzz -- --relation symmetry      one relation of test/steps/metamorphic/relations.ts, or "engines"
+npm run fuzz -- --relation symmetry      one relation of test/core/language/metamorphic/relations.ts, or "engines"
 npm run fuzz -- --package DIR            the relations on the built package in DIR`;
 
 const options = {
@@ -42,8 +42,8 @@ function run({ seed, specs, minutes, relation, folder }) {
   const limit = specs === undefined ? { MINUTES: `${minutes}` } : { SPECS: `${specs}` };
   const hasEngines = (relation ?? "engines") === "engines" && folder === undefined;
   const files = [
-    ...(hasEngines ? ["test/steps/random/engines.slow.test.ts"] : []),
-    ...(relation === "engines" ? [] : ["test/steps/metamorphic/relations.slow.test.ts"]),
+    ...(hasEngines ? ["test/core/language/random/engines.slow.test.ts"] : []),
+    ...(relation === "engines" ? [] : ["test/core/language/metamorphic/relations.slow.test.ts"]),
   ];
   const vitest = resolve(root, "node_modules/vitest/vitest.mjs");
   const { status } = spawnSync(process.execPath, [vitest, "run", ...files, "--disable-console-intercept"], {

@@ -35,7 +35,7 @@ function copyProject(copy) {
   const list = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
   const paths = execFileSync("git", list, { cwd: root, encoding: "utf8" }).split("\0");
   // With the outputs of the build, only what a bug changes is built again.
-  for (const path of [...paths, "src/steps/syntax/generated", ".modules", "dist"])
+  for (const path of [...paths, "src/core/language/syntax/generated", ".modules", "dist"])
     if (path !== "" && existsSync(join(root, path))) cpSync(join(root, path), join(copy, path), { recursive: true });
   symlinkSync(join(root, "node_modules"), join(copy, "node_modules"), "junction");
   execFileSync("git", ["init", "--quiet"], { cwd: copy });

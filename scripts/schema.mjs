@@ -11,11 +11,11 @@ import { minify } from "./trim.mjs";
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
 const printed = {
-  check: () => documentSchema("src/report/formats/json.ts", "CheckDocument"),
-  each: () => documentSchema("src/report/formats/each-json.ts", "EachDocument"),
-  diagnostics: () => documentSchema("src/report/diagnostics.ts", "DiagnosticsDocument"),
-  program: () => documentSchema("src/conformance/check-program.ts", "ProgramResult"),
-  protocol: () => JSON.stringify(schemasOf("src/conformance/protocol.ts", ["Message"])[0]),
+  check: () => documentSchema("src/check/report/formats/json.ts", "CheckDocument"),
+  each: () => documentSchema("src/check/report/formats/each-json.ts", "EachDocument"),
+  diagnostics: () => documentSchema("src/core/report/diagnostics.ts", "DiagnosticsDocument"),
+  program: () => documentSchema("src/node/conformance/check-program.ts", "ProgramResult"),
+  protocol: () => JSON.stringify(schemasOf("src/node/conformance/protocol.ts", ["Message"])[0]),
   validators,
 };
 process.stdout.write(printed[process.argv[2]]());

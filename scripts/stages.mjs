@@ -8,12 +8,12 @@ import { fileURLToPath } from "node:url";
 export const root = fileURLToPath(new URL("..", import.meta.url));
 
 const GRAMMAR = "grammar/everystep.ohm";
-const PARSER = "src/steps/syntax/generated";
+const PARSER = "src/core/language/syntax/generated";
 
 const sources = () => [GRAMMAR, ...filesIn("src", /\.ts$/).filter((path) => !path.startsWith(PARSER))];
 const specs = () => [...filesIn("specs"), ...filesIn("examples"), ...filesIn("docs/teaching/labs", /\.steps$/)];
 const pageSources = () => [
-  ...sources().filter((path) => !/^src\/(cli|conformance|node)\//.test(path)),
+  ...sources().filter((path) => !/^src\/(cli|node)\//.test(path)),
   ...filesIn("explorer").filter((path) => !/^explorer\/test\/|\.md$/.test(path)),
 ];
 

@@ -11,7 +11,7 @@ const OTHER_ENTRIES = [
   "node/hunt/thread.js",
   "node/proof-thread.js",
   "node/z3-files.js",
-  "conformance/itf-paths.js",
+  "node/conformance/itf-paths.js",
 ];
 /** Stands for the `#` of private names, which the minifier would shorten even in methods. */
 const HASH = "$hash$";

@@ -1,16 +1,11 @@
-import type { Diagnostic } from "./base/diagnostic.js";
-import { refuseUnknownOptions, type WarningOptions, warnNoEffect } from "./base/option-warnings.js";
-import type { Source } from "./base/source.js";
 import { recall } from "./check/decide/recall.js";
-import type { Outline } from "./engine/outline.js";
-import type { Remark } from "./engine/remark.js";
-import type { CheckResult, Trace } from "./engine/result.js";
-import type { SimulationResult } from "./engine/simulation-result.js";
-import { chooseColumns } from "./explore/tabulate.js";
-import { formatFigure } from "./pictures/figures.js";
-import { adviseOnSize } from "./report/advice/large-search.js";
-import { formatDiagnostics as formatAsText, formatDiagnosticsJson } from "./report/diagnostics.js";
-import { formatForTool, formatResult, formatSimulationResult, selectionOf } from "./report/formats/format-result.js";
+import { adviseOnSize } from "./check/report/advice/large-search.js";
+import {
+  formatForTool,
+  formatResult,
+  formatSimulationResult,
+  selectionOf,
+} from "./check/report/formats/format-result.js";
 import {
   columnFormats,
   type FigureFormat,
@@ -20,14 +15,24 @@ import {
   reportFormats,
   simulationFormats,
   traceFormats,
-} from "./report/formats/formats.js";
-import { sanitize } from "./report/printable-text.js";
-import { remarksOnWarnings, type Warning } from "./report/remarks/of-warnings.js";
-import { type RemarkedResult as Remarked, standingOf } from "./report/remarks/remarks.js";
-import { coloured, plain } from "./report/style.js";
-import { type Figure, figureOf } from "./report/titled-traces.js";
-import { formatTraceLines } from "./report/trace.js";
-import { inLanguage } from "./report/values.js";
+} from "./check/report/formats/formats.js";
+import { remarksOnWarnings, type Warning } from "./check/report/remarks/of-warnings.js";
+import { type RemarkedResult as Remarked, standingOf } from "./check/report/remarks/remarks.js";
+import { type Figure, figureOf } from "./check/report/titled-traces.js";
+import { formatTraceLines } from "./check/report/trace.js";
+import type { Diagnostic } from "./core/base/diagnostic.js";
+import { refuseUnknownOptions, type WarningOptions, warnNoEffect } from "./core/base/option-warnings.js";
+import type { Source } from "./core/base/source.js";
+import type { Outline } from "./core/contracts/outline.js";
+import type { Remark } from "./core/contracts/remark.js";
+import type { CheckResult, Trace } from "./core/contracts/result.js";
+import type { SimulationResult } from "./core/contracts/simulation-result.js";
+import { formatDiagnostics as formatAsText, formatDiagnosticsJson } from "./core/report/diagnostics.js";
+import { sanitize } from "./core/report/printable-text.js";
+import { coloured, plain } from "./core/report/style.js";
+import { inLanguage } from "./core/report/values.js";
+import { formatFigure } from "./tools/pictures/figures.js";
+import { chooseColumns } from "./tools/stepping/tabulate.js";
 
 /* The formatters that the package exports. Each returns what the command prints. */
 

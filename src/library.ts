@@ -1,18 +1,18 @@
-import { check as checkModel } from "./agenda/check.js";
-import { refuseUnknownOptions, type WarningOptions, warnNoEffect } from "./base/option-warnings.js";
 import { CHECKS } from "./check/decide/checks.js";
 import { decide } from "./check/decide/decide.js";
 import { SIMULATIONS } from "./check/decide/simulations.js";
 import type { CheckOptions } from "./check/options.js";
+import { toListedCheck, withListedRemarks } from "./check/report/remarks/remarks.js";
 import type { SimulateOptions } from "./check/simulation/simulate.js";
-import { simulateWithHangs } from "./check/simulation/simulate-hangs.js";
-import type { Outline } from "./engine/outline.js";
-import type { CheckResult } from "./engine/result.js";
-import type { SimulationResult } from "./engine/simulation-result.js";
-import { type GraphOptions, type GraphResult, stateGraph as graphOf } from "./explore/state-graph.js";
-import { toListedCheck, withListedRemarks } from "./report/remarks/remarks.js";
-import type { Compilation, CompileOptions } from "./steps/compilation.js";
-import { compile as compileText } from "./steps/compile.js";
+import { refuseUnknownOptions, type WarningOptions, warnNoEffect } from "./core/base/option-warnings.js";
+import type { Outline } from "./core/contracts/outline.js";
+import type { CheckResult } from "./core/contracts/result.js";
+import type { SimulationResult } from "./core/contracts/simulation-result.js";
+import type { Compilation, CompileOptions } from "./core/language/compilation.js";
+import { check as checkModel } from "./features/assembly/check.js";
+import { simulateWithHangs } from "./features/assembly/simulate-hangs.js";
+import { compile as compileText } from "./features/assembly/steps/compile.js";
+import { type GraphOptions, type GraphResult, stateGraph as graphOf } from "./tools/stepping/state-graph.js";
 
 /* The exported functions with options. An unknown option is a `TypeError`, and one without effect gets a warning. */
 

@@ -1,5 +1,5 @@
 ---- MODULE saga ----
-\* test/steps/procedures/pairs/saga.steps. `site` is the caller's label, and `pc` the label within the call.
+\* test/core/language/procedures/pairs/saga.steps. `site` is the caller's label, and `pc` the label within the call.
 EXTENDS Integers
 CONSTANTS Orders, MaxTries, Tombstones
 VARIABLES requests, replies, status, applied, undone, locked, timeouts, crashes, site, pc, res, tries

@@ -1,8 +1,8 @@
 import { signal } from "@preact/signals";
 import type { StepperState } from "everystep";
 import { useEffect, useMemo } from "preact/hooks";
-import type { Story } from "../../src/pictures/space-time/layout.js";
-import { isSameDatum } from "../../src/report/plain-data.js";
+import { isSameDatum } from "../../src/core/report/plain-data.js";
+import type { Story } from "../../src/tools/pictures/space-time/layout.js";
 import { isAtExample } from "../page/layout.js";
 import type { Session } from "../page/session/session.js";
 import type { SpecInput } from "../types.js";

@@ -1,7 +1,7 @@
-import { present } from "../../src/base/present.js";
-import { mentions, type Row, type Strip } from "../../src/pictures/scene/rows.js";
-import type { Scene } from "../../src/pictures/scene/scene.js";
-import { briefly } from "../../src/pictures/scene/texts.js";
+import { present } from "../../src/core/base/present.js";
+import { mentions, type Row, type Strip } from "../../src/tools/pictures/scene/rows.js";
+import type { Scene } from "../../src/tools/pictures/scene/scene.js";
+import { briefly } from "../../src/tools/pictures/scene/texts.js";
 import type { DrawnCell, DrawnRow, DrawnTable } from "../page/state/state-table.jsx";
 
 /* One frame of a scene as a table of the state: a row for each card, with its first strip and its words. */

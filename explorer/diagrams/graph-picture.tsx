@@ -1,9 +1,9 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
-import type { Point } from "../../src/pictures/geometry.js";
-import { MAX_LABELLED } from "../../src/pictures/graph-dots.js";
-import { type GraphLayout, sizeOf } from "../../src/pictures/graph-svg.js";
-import { pluralize } from "../../src/report/phrases.js";
+import { pluralize } from "../../src/core/report/phrases.js";
+import type { Point } from "../../src/tools/pictures/geometry.js";
+import { MAX_LABELLED } from "../../src/tools/pictures/graph-dots.js";
+import { type GraphLayout, sizeOf } from "../../src/tools/pictures/graph-svg.js";
 import { moveFocus, rovingItem } from "../page/widgets/roving-focus.js";
 import type { DrawnGraph } from "../worker/graph.js";
 import { useRoom } from "./space-time-fit.js";

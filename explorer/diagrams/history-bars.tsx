@@ -1,14 +1,14 @@
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
-import type { History, HistoryCall } from "../../src/engine/history.js";
-import { drawHistory } from "../../src/pictures/history.js";
 import {
   explainHistory,
   formatCaller,
   formatInvocation,
   formatResponse,
   legendOf,
-} from "../../src/report/history/phrases.js";
-import { joinWords } from "../../src/report/phrases.js";
+} from "../../src/check/report/history/phrases.js";
+import type { History, HistoryCall } from "../../src/core/contracts/history.js";
+import { joinWords } from "../../src/core/report/phrases.js";
+import { drawHistory } from "../../src/tools/pictures/history.js";
 import type { Session, Shown } from "../page/session/session.js";
 import { colourByParticipant } from "../page/trace/actors.js";
 import { selectedCall } from "../page/trace/selected-call.js";

@@ -1,4 +1,4 @@
-import type { Scene } from "../../src/pictures/scene/scene.js";
+import type { Scene } from "../../src/tools/pictures/scene/scene.js";
 import { coloursOfColumns } from "../page/trace/actors.js";
 import type { DiagramRequest } from "../worker/causal-order.js";
 import type { View } from "../worker/describe-state.js";

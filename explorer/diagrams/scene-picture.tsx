@@ -7,7 +7,7 @@ import {
   type Scene,
   type Stage,
   stageOf,
-} from "../../src/pictures/scene/scene.js";
+} from "../../src/tools/pictures/scene/scene.js";
 import { PALETTE } from "../palette.js";
 import { useRoom } from "./space-time-fit.js";
 import { render } from "./space-time-shapes.jsx";

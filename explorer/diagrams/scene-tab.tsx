@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import type { Scene } from "../../src/pictures/scene/scene.js";
+import type { Scene } from "../../src/tools/pictures/scene/scene.js";
 import { play } from "../game/game.js";
 import "../game/game.css";
 import { useKeptFocus } from "../game/focus.js";

@@ -1,5 +1,5 @@
-import { present } from "../../src/base/present.js";
-import type { Scene } from "../../src/pictures/scene/scene.js";
+import { present } from "../../src/core/base/present.js";
+import type { Scene } from "../../src/tools/pictures/scene/scene.js";
 import { ValueTable } from "../page/state/state-table.jsx";
 import "../page/state/state-tables.css";
 import { tableOf } from "./frame-table.js";

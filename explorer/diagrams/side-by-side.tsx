@@ -1,6 +1,6 @@
 import { type ComponentChildren, Fragment } from "preact";
 import { useMemo } from "preact/hooks";
-import type { RunCell, RunTitle, TwoRuns } from "../../src/explore/two-runs.js";
+import type { RunCell, RunTitle, TwoRuns } from "../../src/tools/stepping/two-runs.js";
 import { type Compared, openRun } from "../page/session/earlier-run.js";
 import type { Session } from "../page/session/session.js";
 import { Prose } from "../page/widgets/prose.jsx";

@@ -8,7 +8,7 @@ import {
   layOutInWindow,
   type Room,
   type Story,
-} from "../../src/pictures/space-time/layout.js";
+} from "../../src/tools/pictures/space-time/layout.js";
 
 /** Height that stays free, against rounding. */
 const SLACK = 4;

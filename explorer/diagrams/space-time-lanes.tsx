@@ -1,7 +1,7 @@
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
-import type { Layout } from "../../src/pictures/space-time/layout.js";
-import { layoutUntil } from "../../src/pictures/space-time/moment.js";
-import { drawArrow, drawEvent, drawLanes } from "../../src/pictures/space-time/shapes.js";
+import type { Layout } from "../../src/tools/pictures/space-time/layout.js";
+import { layoutUntil } from "../../src/tools/pictures/space-time/moment.js";
+import { drawArrow, drawEvent, drawLanes } from "../../src/tools/pictures/space-time/shapes.js";
 import { PALETTE } from "../palette.js";
 import { isOnCausalPath, type Relation } from "./space-time-relations.js";
 import { render } from "./space-time-shapes.jsx";

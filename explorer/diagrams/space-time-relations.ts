@@ -1,5 +1,5 @@
 import type { CausalArrow, Causality } from "everystep";
-import { causalFuture, causalPast } from "../../src/explore/causality/causal-order.js";
+import { causalFuture, causalPast } from "../../src/tools/stepping/causality/causal-order.js";
 
 /* How the events of a diagram relate to the one that the user points at. */
 

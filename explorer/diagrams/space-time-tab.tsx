@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import { isMessage } from "../../src/pictures/space-time/parts.js";
+import { isMessage } from "../../src/tools/pictures/space-time/parts.js";
 import { ShownWeakness } from "../induction/check-result.jsx";
 import { downloadFile, stemOf } from "../page/files/local-files.js";
 import { hasDetails, isAtFailure } from "../page/layout.js";

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useLayoutEffect, useMemo } from "preact/hooks";
-import type { Story } from "../../src/pictures/space-time/layout.js";
+import type { Story } from "../../src/tools/pictures/space-time/layout.js";
 import { weaknessOf } from "../induction/weakness.js";
 import { MAX_DRAWN_STEPS } from "../page/layout.js";
 import type { Session, Shown } from "../page/session/session.js";

@@ -1,9 +1,9 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useId, useMemo, useRef } from "preact/hooks";
-import type { Layout, Story } from "../../src/pictures/space-time/layout.js";
-import { paragraphsOf } from "../../src/pictures/space-time/row-texts.js";
-import { drawHeader, drawLegend, drawRowText, SAMPLE } from "../../src/pictures/space-time/shapes.js";
+import type { Layout, Story } from "../../src/tools/pictures/space-time/layout.js";
+import { paragraphsOf } from "../../src/tools/pictures/space-time/row-texts.js";
+import { drawHeader, drawLegend, drawRowText, SAMPLE } from "../../src/tools/pictures/space-time/shapes.js";
 import "./space-time.css";
 import { isCalm, isLow } from "../page/layout.js";
 import { PALETTE } from "../palette.js";

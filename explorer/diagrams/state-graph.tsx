@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { isSameDatum } from "../../src/report/plain-data.js";
+import { isSameDatum } from "../../src/core/report/plain-data.js";
 import { weaknessOf } from "../induction/weakness.js";
 import type { Session, Shown } from "../page/session/session.js";
 import { Prose } from "../page/widgets/prose.jsx";

@@ -1,11 +1,11 @@
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { TwoStories } from "../../src/pictures/two-runs-stories.js";
-import { drawSideBySide, drawStacked } from "../../src/pictures/two-runs-svg.js";
+import type { TwoStories } from "../../src/tools/pictures/two-runs-stories.js";
+import { drawSideBySide, drawStacked } from "../../src/tools/pictures/two-runs-svg.js";
 import { PALETTE } from "../palette.js";
 import { StepTable } from "./side-by-side.jsx";
 import { render } from "./space-time-shapes.jsx";
 
-export { formatTwoRunsSvg } from "../../src/pictures/two-runs-svg.js";
+export { formatTwoRunsSvg } from "../../src/tools/pictures/two-runs-svg.js";
 
 /** Below this width, the diagrams are stacked, and a table pairs their steps. */
 const NARROW = 760;

@@ -1,4 +1,4 @@
-import type { DeclaredComparison } from "../../src/base/claims.js";
+import type { DeclaredComparison } from "../../src/core/base/claims.js";
 import { type Compared, runOf } from "../page/session/earlier-run.js";
 import type { Session, Shown } from "../page/session/session.js";
 import type { SpecRun } from "../worker/two-runs.js";

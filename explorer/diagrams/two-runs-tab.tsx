@@ -1,7 +1,7 @@
 import { effect, signal } from "@preact/signals";
-import type { DeclaredComparison } from "../../src/base/claims.js";
-import type { RunRow } from "../../src/explore/two-runs.js";
-import { sanitize } from "../../src/report/printable-text.js";
+import type { DeclaredComparison } from "../../src/core/base/claims.js";
+import { sanitize } from "../../src/core/report/printable-text.js";
+import type { RunRow } from "../../src/tools/stepping/two-runs.js";
 import { type Compared, earlierRun } from "../page/session/earlier-run.js";
 import { messageOf, type Session, type Shown } from "../page/session/session.js";
 import { Prose } from "../page/widgets/prose.jsx";

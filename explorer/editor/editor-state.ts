@@ -4,7 +4,7 @@ import { bracketMatching } from "@codemirror/language";
 import { lintGutter, lintKeymap } from "@codemirror/lint";
 import { Annotation, EditorState, type Transaction } from "@codemirror/state";
 import { drawSelection, EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
-import { specNameIn } from "../../src/base/pasted-text.js";
+import { specNameIn } from "../../src/core/base/pasted-text.js";
 import { pastedSpec, withDeclaredSettings } from "../page/files/pasted-spec.js";
 import { checkAndShow } from "../page/first-view.js";
 import { forgetEarlierRun } from "../page/session/earlier-run.js";

@@ -9,7 +9,7 @@ import { type Action, type Diagnostic, linter } from "@codemirror/lint";
 import { type EditorState, StateEffect, type Text } from "@codemirror/state";
 import { type EditorView, hoverTooltip, ViewPlugin } from "@codemirror/view";
 import type { CodeAction, CompletionItem, TextEdit } from "everystep";
-import { isSameDatum } from "../../src/report/plain-data.js";
+import { isSameDatum } from "../../src/core/report/plain-data.js";
 import { diagnoseFile } from "../page/result/fixes.jsx";
 import type { Session } from "../page/session/session.js";
 import { isTla, seenFrom, withText } from "../spec-texts.js";

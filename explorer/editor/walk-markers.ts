@@ -8,7 +8,7 @@ import {
   type Text,
 } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, GutterMarker, gutter } from "@codemirror/view";
-import { Source, type Span } from "../../src/base/source.js";
+import { Source, type Span } from "../../src/core/base/source.js";
 import type { Shown } from "../page/session/session.js";
 import { actorClass } from "../page/trace/actors.js";
 import { isTla, textOf } from "../spec-texts.js";

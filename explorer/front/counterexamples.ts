@@ -1,10 +1,10 @@
+import { figureOf } from "../../src/check/report/titled-traces.js";
+import { escapeXml } from "../../src/core/report/printable-text.js";
 import { check, compile } from "../../src/index.js";
-import { type Layout, layOut, type Room, type Story } from "../../src/pictures/space-time/layout.js";
-import { drawHeader, group, type Shape } from "../../src/pictures/space-time/shapes.js";
-import { storyOf } from "../../src/pictures/space-time/space-time-svg.js";
-import { formatShape, moved } from "../../src/pictures/svg-file.js";
-import { escapeXml } from "../../src/report/printable-text.js";
-import { figureOf } from "../../src/report/titled-traces.js";
+import { type Layout, layOut, type Room, type Story } from "../../src/tools/pictures/space-time/layout.js";
+import { drawHeader, group, type Shape } from "../../src/tools/pictures/space-time/shapes.js";
+import { storyOf } from "../../src/tools/pictures/space-time/space-time-svg.js";
+import { formatShape, moved } from "../../src/tools/pictures/svg-file.js";
 import { type Algorithm, GENERALS } from "../algorithms.js";
 import { PALETTE } from "../palette.js";
 import { drawTrace } from "./drawing.js";

@@ -1,5 +1,5 @@
-import type { Layout } from "../../src/pictures/space-time/layout.js";
-import { drawArrow, drawEvent, drawLanes, group, type Shape } from "../../src/pictures/space-time/shapes.js";
+import type { Layout } from "../../src/tools/pictures/space-time/layout.js";
+import { drawArrow, drawEvent, drawLanes, group, type Shape } from "../../src/tools/pictures/space-time/shapes.js";
 import { PALETTE } from "../palette.js";
 
 /** Draws the lanes of a diagram with their arrows and events. */

@@ -1,6 +1,6 @@
-import type { Layout } from "../../src/pictures/space-time/layout.js";
-import { layoutUntil } from "../../src/pictures/space-time/moment.js";
-import { formatShape } from "../../src/pictures/svg-file.js";
+import type { Layout } from "../../src/tools/pictures/space-time/layout.js";
+import { layoutUntil } from "../../src/tools/pictures/space-time/moment.js";
+import { formatShape } from "../../src/tools/pictures/svg-file.js";
 import { drawTrace } from "./drawing.js";
 
 /** The time of a step, and the part of it in which the messages move. */

@@ -1,5 +1,5 @@
-import { isOfMemory } from "../../src/engine/memory/buffers.js";
-import type { Ending } from "../../src/explore/stepper.js";
+import { isOfMemory } from "../../src/core/contracts/memory/buffers.js";
+import type { Ending } from "../../src/tools/stepping/stepper.js";
 import type { Walk } from "../types.js";
 import type { Turn } from "../worker/game.js";
 

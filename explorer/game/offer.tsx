@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { groupBy } from "../../src/report/plain-data.js";
-import { sanitize } from "../../src/report/printable-text.js";
+import { groupBy } from "../../src/core/report/plain-data.js";
+import { sanitize } from "../../src/core/report/printable-text.js";
 import { moveFocus } from "../page/widgets/roving-focus.js";
 import type { Move } from "../worker/game.js";
 import { placeBadge, placeBeside } from "./placement.js";

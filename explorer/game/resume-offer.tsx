@@ -1,4 +1,4 @@
-import { pluralize } from "../../src/report/phrases.js";
+import { pluralize } from "../../src/core/report/phrases.js";
 import { openTab } from "../page/layout.js";
 import { leftGame } from "../page/session/left-game.js";
 import type { Session } from "../page/session/session.js";

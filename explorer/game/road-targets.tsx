@@ -1,7 +1,7 @@
 import type { ComponentProps } from "preact";
-import { distance, type Line, lengthOf, pointAt } from "../../src/pictures/geometry.js";
-import { bandOf, linksAt } from "../../src/pictures/scene/roads.js";
-import type { Stage } from "../../src/pictures/scene/scene.js";
+import { distance, type Line, lengthOf, pointAt } from "../../src/tools/pictures/geometry.js";
+import { bandOf, linksAt } from "../../src/tools/pictures/scene/roads.js";
+import type { Stage } from "../../src/tools/pictures/scene/scene.js";
 import type { Session } from "../page/session/session.js";
 import { useReply } from "../page/widgets/use-reply.js";
 import type { SpecInput, Walk } from "../types.js";

@@ -1,7 +1,7 @@
-import { isOfMemory } from "../../src/engine/memory/buffers.js";
-import type { Box } from "../../src/pictures/geometry.js";
-import type { DrawnScene, Stage } from "../../src/pictures/scene/scene.js";
-import { pluralize } from "../../src/report/phrases.js";
+import { isOfMemory } from "../../src/core/contracts/memory/buffers.js";
+import { pluralize } from "../../src/core/report/phrases.js";
+import type { Box } from "../../src/tools/pictures/geometry.js";
+import type { DrawnScene, Stage } from "../../src/tools/pictures/scene/scene.js";
 import type { Setting } from "../worker/game/switches.js";
 import type { Move } from "../worker/game.js";
 import { choiceOf, Offer } from "./offer.jsx";

@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { joinWords } from "../../src/report/phrases.js";
+import { joinWords } from "../../src/core/report/phrases.js";
 import { TABS } from "../page/layout.js";
 import type { Session } from "../page/session/session.js";
 import { useReply } from "../page/widgets/use-reply.js";

@@ -1,8 +1,13 @@
 import type { Trace } from "everystep";
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { StateSets as Sets } from "../../src/explore/state-sets.js";
-import { drawNestedSets, formatNestedSetsSvg, SETS_HEIGHT, type SetColours } from "../../src/pictures/nested-sets.js";
+import {
+  drawNestedSets,
+  formatNestedSetsSvg,
+  SETS_HEIGHT,
+  type SetColours,
+} from "../../src/tools/pictures/nested-sets.js";
+import type { StateSets as Sets } from "../../src/tools/stepping/state-sets.js";
 import { render } from "../diagrams/space-time-shapes.jsx";
 import { downloadFile, stemOf } from "../page/files/local-files.js";
 import type { Session } from "../page/session/session.js";

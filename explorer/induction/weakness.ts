@@ -1,4 +1,4 @@
-import { isSameDatum } from "../../src/report/plain-data.js";
+import { isSameDatum } from "../../src/core/report/plain-data.js";
 import type { Session } from "../page/session/session.js";
 import type { Outcome, Weakness } from "../worker/check.js";
 

@@ -1,5 +1,5 @@
 import { computed, type ReadonlySignal, signal } from "@preact/signals";
-import type { Span } from "../../src/base/source.js";
+import type { Span } from "../../src/core/base/source.js";
 import { isEmbedded } from "./session/embedded.js";
 
 /* The spec stands beside one view of its run. A narrow screen shows one of the two, so there the spec has a tab too. */

@@ -1,5 +1,5 @@
-import type { TableCell, TableRow } from "../../src/prove/table/result.js";
-import { formatWhen } from "../../src/report/loop-fairness.js";
+import { formatWhen } from "../../src/check/report/loop-fairness.js";
+import type { TableCell, TableRow } from "../../src/tools/prove/table/result.js";
 import { BreakingStep } from "../induction/breaking-step.jsx";
 import { Prose } from "../page/widgets/prose.jsx";
 import { claimOf, describeKept, listFairness, sentenceOf } from "./argument-text.js";

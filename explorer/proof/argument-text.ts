@@ -1,7 +1,7 @@
 /* The sentences about a property or deadlock, and about the lines of its argument. */
 
-import { isArgued, type ProofTable, type TableLine, type TableRow } from "../../src/prove/table/result.js";
-import { joinWords } from "../../src/report/phrases.js";
+import { joinWords } from "../../src/core/report/phrases.js";
+import { isArgued, type ProofTable, type TableLine, type TableRow } from "../../src/tools/prove/table/result.js";
 
 export function titleOf({ name, title = name }: Pick<TableRow, "name" | "title">): string {
   return title;

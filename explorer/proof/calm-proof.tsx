@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import type { ProofTable } from "../../src/prove/table/result.js";
+import type { ProofTable } from "../../src/tools/prove/table/result.js";
 import { chooseProof, toggled } from "./choices.js";
 import { type CellKind, kindOfCell, type Place } from "./false-rows.js";
 import "./calm-proof.css";

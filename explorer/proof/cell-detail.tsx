@@ -1,6 +1,6 @@
-import { EXCEPT_OVERFLOW } from "../../src/prove/report/verdicts.js";
-import { isArgued, type ProofTable, type TableCell, type TableRow } from "../../src/prove/table/result.js";
-import { joinWords } from "../../src/report/phrases.js";
+import { joinWords } from "../../src/core/report/phrases.js";
+import { EXCEPT_OVERFLOW } from "../../src/tools/prove/report/verdicts.js";
+import { isArgued, type ProofTable, type TableCell, type TableRow } from "../../src/tools/prove/table/result.js";
 import { BreakingStep } from "../induction/breaking-step.jsx";
 import { StateSets } from "../induction/state-sets.jsx";
 import { isCalm } from "../page/layout.js";

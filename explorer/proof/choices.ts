@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import type { Span } from "../../src/base/source.js";
+import type { Span } from "../../src/core/base/source.js";
 import { isCalm, openTab } from "../page/layout.js";
 import type { ProofChoices } from "../page/session/link.js";
 

@@ -1,6 +1,6 @@
 /* What a false row means for the cells. Each cell assumes all invariants, so a false row can have only ticks. */
 
-import { isArgued, type ProofTable, type TableCell, type TableRow } from "../../src/prove/table/result.js";
+import { isArgued, type ProofTable, type TableCell, type TableRow } from "../../src/tools/prove/table/result.js";
 
 type Grid = Pick<ProofTable, "columns" | "rows">;
 

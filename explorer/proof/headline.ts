@@ -1,14 +1,20 @@
 import type { Decided } from "../../src/check/decide/decision.js";
-import { explainNoInitialState } from "../../src/prove/report/initial-states.js";
-import { listBasis } from "../../src/prove/report/scope.js";
-import { formatScope, formatSize } from "../../src/prove/report/verdicts.js";
-import { claimRowsOf, isArgued, type ProofTable, provedClaimsOf, type TableRow } from "../../src/prove/table/result.js";
-import { joinWords, pluralize } from "../../src/report/phrases.js";
-import { formatRemarkSentence } from "../../src/report/remarks/format.js";
-import { LEVELS, levelOf } from "../../src/report/remarks/levels.js";
-import { MAY_BE_EMPTY } from "../../src/report/remarks/of-proofs.js";
-import { remarksOf } from "../../src/report/remarks/remarks.js";
-import { inLanguage } from "../../src/report/values.js";
+import { formatRemarkSentence } from "../../src/check/report/remarks/format.js";
+import { LEVELS, levelOf } from "../../src/check/report/remarks/levels.js";
+import { MAY_BE_EMPTY } from "../../src/check/report/remarks/of-proofs.js";
+import { remarksOf } from "../../src/check/report/remarks/remarks.js";
+import { joinWords, pluralize } from "../../src/core/report/phrases.js";
+import { inLanguage } from "../../src/core/report/values.js";
+import { explainNoInitialState } from "../../src/tools/prove/report/initial-states.js";
+import { listBasis } from "../../src/tools/prove/report/scope.js";
+import { formatScope, formatSize } from "../../src/tools/prove/report/verdicts.js";
+import {
+  claimRowsOf,
+  isArgued,
+  type ProofTable,
+  provedClaimsOf,
+  type TableRow,
+} from "../../src/tools/prove/table/result.js";
 import { claimOf, listFairness, sentenceOf, titleOf } from "./argument-text.js";
 import { falseRowOf, type IsLemma } from "./false-rows.js";
 

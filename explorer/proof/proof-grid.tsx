@@ -1,6 +1,6 @@
 import { useEffect, useRef } from "preact/hooks";
-import { EXCEPT_OVERFLOW } from "../../src/prove/report/verdicts.js";
-import { isArgued, type ProofTable, type TableColumn, type TableRow } from "../../src/prove/table/result.js";
+import { EXCEPT_OVERFLOW } from "../../src/tools/prove/report/verdicts.js";
+import { isArgued, type ProofTable, type TableColumn, type TableRow } from "../../src/tools/prove/table/result.js";
 import { Prose } from "../page/widgets/prose.jsx";
 import { titleOf } from "./argument-text.js";
 import { type CellKind, kindOfCell, type Place } from "./false-rows.js";

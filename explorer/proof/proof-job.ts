@@ -1,8 +1,8 @@
 import { signal } from "@preact/signals";
 import type { Decided } from "../../src/check/decide/decision.js";
-import { describeSearch } from "../../src/prove/report/verdicts.js";
-import type { ProofProgress } from "../../src/prove/result.js";
-import { type CellName, claimRowsOf, type Hint, type ProofTable } from "../../src/prove/table/result.js";
+import { describeSearch } from "../../src/tools/prove/report/verdicts.js";
+import type { ProofProgress } from "../../src/tools/prove/result.js";
+import { type CellName, claimRowsOf, type Hint, type ProofTable } from "../../src/tools/prove/table/result.js";
 import { messageOf } from "../page/session/session.js";
 import type { SpecInput } from "../types.js";
 import type { Invariants } from "../worker/lemmas.js";

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { groupCalls } from "../../src/prove/table/group-calls.js";
-import { claimRowsOf, type ProofTable } from "../../src/prove/table/result.js";
-import { pluralize } from "../../src/report/phrases.js";
+import { pluralize } from "../../src/core/report/phrases.js";
+import { groupCalls } from "../../src/tools/prove/table/group-calls.js";
+import { claimRowsOf, type ProofTable } from "../../src/tools/prove/table/result.js";
 import { isCalm } from "../page/layout.js";
 import { labOf } from "../page/session/lab.js";
 import type { Session } from "../page/session/session.js";

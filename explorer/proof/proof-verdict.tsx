@@ -1,5 +1,5 @@
-import { describeWholeModel } from "../../src/base/whole-steps.js";
-import { joinWords } from "../../src/report/phrases.js";
+import { describeWholeModel } from "../../src/core/base/whole-steps.js";
+import { joinWords } from "../../src/core/report/phrases.js";
 import { NotChecked } from "../page/files/left-out.jsx";
 import { SpecErrors } from "../page/result/spec-errors.jsx";
 import type { Session } from "../page/session/session.js";

@@ -1,8 +1,8 @@
 /* No search ends if numbers grow for ever. A proof at one size then tells a weak invariant from a bug. */
 
-import type { Size } from "../../src/prove/problem.js";
-import type { ProofResult, ProofVerdict } from "../../src/prove/result.js";
-import type { ProofTable, TableRow } from "../../src/prove/table/result.js";
+import type { Size } from "../../src/tools/prove/problem.js";
+import type { ProofResult, ProofVerdict } from "../../src/tools/prove/result.js";
+import type { ProofTable, TableRow } from "../../src/tools/prove/table/result.js";
 
 const keyOf = (size: Size = {}): string => JSON.stringify(size);
 

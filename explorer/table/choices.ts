@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import type { TraceVariable } from "everystep";
-import { type Column, type ColumnGroup, selectChanging } from "../../src/report/trace-columns.js";
+import { type Column, type ColumnGroup, selectChanging } from "../../src/check/report/trace-columns.js";
 
 /** Whether the user wants a column, by its name. A column without an entry is shown if it changes. */
 export type Choices = ReadonlyMap<string, boolean>;

@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import { type ColumnGroup, findColumns } from "../../src/report/trace-columns.js";
+import { type ColumnGroup, findColumns } from "../../src/check/report/trace-columns.js";
 import type { Session } from "../page/session/session.js";
 import { choose, resetChoices } from "./choices.js";
 import { DropDown } from "./drop-down.jsx";

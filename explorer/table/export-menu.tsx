@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
-import { formatCsv } from "../../src/report/formats/table-csv.js";
-import { formatMarkdown } from "../../src/report/formats/table-markdown.js";
-import type { TraceTable } from "../../src/report/trace-table.js";
+import { formatCsv } from "../../src/check/report/formats/table-csv.js";
+import { formatMarkdown } from "../../src/check/report/formats/table-markdown.js";
+import type { TraceTable } from "../../src/check/report/trace-table.js";
 import { downloadFile } from "../page/files/local-files.js";
 import { DropDown } from "./drop-down.jsx";
 

@@ -1,10 +1,10 @@
 import type { TraceStep } from "everystep";
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import { hasForm } from "../../src/report/plain-data.js";
-import { sanitize } from "../../src/report/printable-text.js";
-import { formatStep, withCalls } from "../../src/report/step.js";
-import type { Column, ColumnGroup } from "../../src/report/trace-columns.js";
-import { cellOf, markerOf, type Row, type TraceTable } from "../../src/report/trace-table.js";
+import type { Column, ColumnGroup } from "../../src/check/report/trace-columns.js";
+import { cellOf, markerOf, type Row, type TraceTable } from "../../src/check/report/trace-table.js";
+import { hasForm } from "../../src/core/report/plain-data.js";
+import { sanitize } from "../../src/core/report/printable-text.js";
+import { formatStep, withCalls } from "../../src/core/report/step.js";
 import { StepName } from "../page/trace/step-name.jsx";
 import { moveFocus, rovingItem } from "../page/widgets/roving-focus.js";
 

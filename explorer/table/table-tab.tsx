@@ -1,7 +1,7 @@
 import type { Trace, TraceVariable } from "everystep";
 import { useMemo } from "preact/hooks";
-import { type ColumnGroup, groupOfExpression, listColumnGroups } from "../../src/report/trace-columns.js";
-import { listRows, listUnchanged, type TraceTable } from "../../src/report/trace-table.js";
+import { type ColumnGroup, groupOfExpression, listColumnGroups } from "../../src/check/report/trace-columns.js";
+import { listRows, listUnchanged, type TraceTable } from "../../src/check/report/trace-table.js";
 import { stemOf } from "../page/files/local-files.js";
 import type { Session, Shown } from "../page/session/session.js";
 import { useExpressionValues } from "../page/state/expression-values.js";

@@ -2,10 +2,10 @@ import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { beforeAll, describe, expect, it } from "vitest";
 import { check, formatSpaceTimeSvg, type Model, type Trace } from "../../src/index.js";
-import type { Story } from "../../src/pictures/space-time/layout.js";
-import { selectArrows } from "../../src/pictures/space-time/narrow-form.js";
-import { storyOf } from "../../src/pictures/space-time/space-time-svg.js";
-import { formatStorySvg } from "../../src/pictures/svg-file.js";
+import type { Story } from "../../src/tools/pictures/space-time/layout.js";
+import { selectArrows } from "../../src/tools/pictures/space-time/narrow-form.js";
+import { storyOf } from "../../src/tools/pictures/space-time/space-time-svg.js";
+import { formatStorySvg } from "../../src/tools/pictures/svg-file.js";
 import { compileSpec, modelsOf, specsIn, textOf, WITH_DEEP_BUGS } from "../../test/support/models.js";
 import { type Inspection, inspectDiagram } from "./inspect-diagram.js";
 import { axeViolations, chromium, expectState, linkTo, nextFrame, openBrowser, poll, resize } from "./open-browser.js";
@@ -141,7 +141,7 @@ describe.skipIf(chromium === undefined)("space-time diagrams in a browser", () =
   });
 
   it("keep the words of 19 steps in a small screen", async () => {
-    const page = await openDiagram(linkTo(textOf("test/pictures/space-time/reboot.steps")), 1280, 800);
+    const page = await openDiagram(linkTo(textOf("test/tools/pictures/space-time/reboot.steps")), 1280, 800);
     const diagram = page.locator(".space-time");
     await poll(() => diagram.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
     await poll(() => diagram.evaluate(isAtLastRow)).toBe(true);

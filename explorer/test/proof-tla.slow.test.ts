@@ -1,6 +1,6 @@
 import { deflateRawSync } from "node:zlib";
 import { describe, it } from "vitest";
-import { rewriteModule } from "../../src/languages/tla/index.js";
+import { rewriteModule } from "../../src/features/assembly/tla/index.js";
 import { chromium, expectText, expectVerdict, openBrowser } from "./open-browser.js";
 
 const text = String.raw`---- MODULE Lock ----

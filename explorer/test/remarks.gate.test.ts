@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { withRemarks } from "../../src/engine/remark.js";
-import type { ProofTable } from "../../src/prove/table/result.js";
+import { withRemarks } from "../../src/core/contracts/remark.js";
+import { check } from "../../src/features/assembly/check.js";
+import type { ProofTable } from "../../src/tools/prove/table/result.js";
 import { inventRemark, STRICT_STATUSES } from "../../test/support/invented-remarks.js";
 import { forAnyResult } from "../../test/support/reports.js";
 import { headlineOf } from "../proof/headline.js";

@@ -1,5 +1,5 @@
 import { describe, it } from "vitest";
-import { rewriteModule } from "../../src/languages/tla/index.js";
+import { rewriteModule } from "../../src/features/assembly/tla/index.js";
 import { linkTo } from "../page/session/link.js";
 import { chromium, copyLink, expectText, expectVerdict, openBrowser } from "./open-browser.js";
 

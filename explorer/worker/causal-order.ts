@@ -1,8 +1,8 @@
 import { type CausalOrder, formatSpaceTimeSvg, type StepperState, type Trace } from "everystep";
-import type { Failure } from "../../src/explore/failure.js";
-import type { Story } from "../../src/pictures/space-time/layout.js";
-import { storyOf, withMailboxesNamed } from "../../src/pictures/space-time/space-time-svg.js";
-import { risesBetween } from "../../src/report/rising-loop.js";
+import { risesBetween } from "../../src/check/report/rising-loop.js";
+import type { Story } from "../../src/tools/pictures/space-time/layout.js";
+import { storyOf, withMailboxesNamed } from "../../src/tools/pictures/space-time/space-time-svg.js";
+import type { Failure } from "../../src/tools/stepping/failure.js";
 import type { SpecInput, Walk } from "../types.js";
 import { stepperOf } from "./compile.js";
 

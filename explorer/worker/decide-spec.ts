@@ -1,11 +1,11 @@
-import { check } from "../../src/agenda/check.js";
-import { CallError } from "../../src/base/call-error.js";
-import { present } from "../../src/base/present.js";
 import { CHECKS } from "../../src/check/decide/checks.js";
 import { decide } from "../../src/check/decide/decide.js";
 import type { InternalOptions } from "../../src/check/options.js";
-import { type Combination, formatCombination } from "../../src/engine/language/combinations.js";
-import { isSameDatum } from "../../src/report/plain-data.js";
+import { CallError } from "../../src/core/base/call-error.js";
+import { present } from "../../src/core/base/present.js";
+import { type Combination, formatCombination } from "../../src/core/contracts/language/combinations.js";
+import { isSameDatum } from "../../src/core/report/plain-data.js";
+import { check } from "../../src/features/assembly/check.js";
 import type { SpecInput } from "../types.js";
 import { type Compilation, compileSpec, compileValues, diagnosticText, specError, stepperOf } from "./compile.js";
 import type { SpecError } from "./spec-error.js";

@@ -1,6 +1,6 @@
 import type { Datum, TraceVariable } from "everystep";
-import { fromDatum, sparseKeyTypes, toDatum } from "../../src/typed/values/datum.js";
-import { MAX_SET_SIZE, sizeOf, valuesOf } from "../../src/typed/values/domain.js";
+import { fromDatum, sparseKeyTypes, toDatum } from "../../src/core/model/values/datum.js";
+import { MAX_SET_SIZE, sizeOf, valuesOf } from "../../src/core/model/values/domain.js";
 import type { Visit } from "../fingerprints.js";
 
 /** Returns a visit as release 0.2.0 had it, whose links have the checksums of maps with all their keys. */

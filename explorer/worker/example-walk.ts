@@ -1,10 +1,10 @@
 import type { Stepper, StepperState, StepperStep } from "everystep";
-import { present } from "../../src/base/present.js";
-import type { Outline } from "../../src/engine/outline.js";
-import { isSameDatum } from "../../src/report/plain-data.js";
-import { uniform } from "../../src/search/walk/policies.js";
-import { Random } from "../../src/search/walk/random-walk.js";
-import { walkFrom } from "../../src/search/walk/take-steps.js";
+import { present } from "../../src/core/base/present.js";
+import type { Outline } from "../../src/core/contracts/outline.js";
+import { isSameDatum } from "../../src/core/report/plain-data.js";
+import { uniform } from "../../src/speed/search/walk/policies.js";
+import { Random } from "../../src/speed/search/walk/random-walk.js";
+import { walkFrom } from "../../src/speed/search/walk/take-steps.js";
 import type { SpecInput, Walk } from "../types.js";
 import { stepperOf } from "./compile.js";
 

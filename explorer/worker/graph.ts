@@ -8,15 +8,15 @@ import {
   type StateGraph,
   type StepperState,
 } from "everystep";
-import { present } from "../../src/base/present.js";
-import type { Outline, ProcessOutline } from "../../src/engine/outline.js";
-import { engineOf, storedEngineOf } from "../../src/explore/engine-of.js";
-import { type FiniteGraph, finiteGraphOf } from "../../src/explore/finite-graph.js";
-import { groupingOf } from "../../src/explore/graph-grouping.js";
-import { stateGraph } from "../../src/explore/state-graph.js";
-import { layoutBriefly } from "../../src/pictures/graph-brief.js";
-import { layoutDots, MAX_LABELLED } from "../../src/pictures/graph-dots.js";
-import { formatNodeLines } from "../../src/pictures/graph-text.js";
+import { present } from "../../src/core/base/present.js";
+import type { Outline, ProcessOutline } from "../../src/core/contracts/outline.js";
+import { layoutBriefly } from "../../src/tools/pictures/graph-brief.js";
+import { layoutDots, MAX_LABELLED } from "../../src/tools/pictures/graph-dots.js";
+import { formatNodeLines } from "../../src/tools/pictures/graph-text.js";
+import { engineOf, storedEngineOf } from "../../src/tools/stepping/engine-of.js";
+import { type FiniteGraph, finiteGraphOf } from "../../src/tools/stepping/finite-graph.js";
+import { groupingOf } from "../../src/tools/stepping/graph-grouping.js";
+import { stateGraph } from "../../src/tools/stepping/state-graph.js";
 import type { SpecInput, Walk } from "../types.js";
 import type { Context } from "./calls.js";
 import { diagnosticText, modelOf } from "./compile.js";

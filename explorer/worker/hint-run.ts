@@ -1,11 +1,11 @@
 import type { Trace } from "everystep";
-import type { Source } from "../../src/base/source.js";
-import { headingOf, replaceSpans } from "../../src/lab/declarations.js";
-import type { Grade, Lab } from "../../src/lab/lab.js";
-import { isSameDatum } from "../../src/report/plain-data.js";
-import type { Declaration, ModelDeclaration } from "../../src/steps/syntax/ast.js";
-import { parse } from "../../src/steps/syntax/parse.js";
-import { declarationsOf } from "../../src/steps/syntax/visit.js";
+import type { Source } from "../../src/core/base/source.js";
+import type { Declaration, ModelDeclaration } from "../../src/core/language/syntax/ast.js";
+import { parse } from "../../src/core/language/syntax/parse.js";
+import { declarationsOf } from "../../src/core/language/syntax/visit.js";
+import { isSameDatum } from "../../src/core/report/plain-data.js";
+import { headingOf, replaceSpans } from "../../src/tools/lab/declarations.js";
+import type { Grade, Lab } from "../../src/tools/lab/lab.js";
 import type { SpecInput } from "../types.js";
 import { type Outcome, outcomesOf } from "./check.js";
 import { compileSpec, readSettings, type Settings, stepperOf } from "./compile.js";

@@ -1,8 +1,13 @@
 /* What the proof tab reads and edits in a TLA+ model. It loads no prover. */
 
-import type { EveryChoices } from "../../src/prove/table/every-choices.js";
-import { freshNames } from "../../src/prove/tla/lemmas/module-text.js";
-import { definitionsIn, invariantNames, type TlaModel, withInvariant } from "../../src/prove/tla/lemmas/written.js";
+import type { EveryChoices } from "../../src/tools/prove/table/every-choices.js";
+import { freshNames } from "../../src/tools/prove/tla/lemmas/module-text.js";
+import {
+  definitionsIn,
+  invariantNames,
+  type TlaModel,
+  withInvariant,
+} from "../../src/tools/prove/tla/lemmas/written.js";
 import { configOf, withText } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { compileSpec, diagnosticText, specError } from "./compile.js";

@@ -1,12 +1,12 @@
 /* Reads and edits the invariants in the text of a `.steps` spec, for the proof tab. */
 
-import { Source, type Span } from "../../src/base/source.js";
-import type { WholeModel } from "../../src/base/whole-steps.js";
-import { isStepsModel } from "../../src/steps/model.js";
-import type { ClaimDeclaration, Spec, VarDeclaration } from "../../src/steps/syntax/ast.js";
-import { findWholeModel } from "../../src/steps/syntax/memory.js";
-import { parse } from "../../src/steps/syntax/parse.js";
-import { declarationsOf, labelsIn, localsOf } from "../../src/steps/syntax/visit.js";
+import { Source, type Span } from "../../src/core/base/source.js";
+import type { WholeModel } from "../../src/core/base/whole-steps.js";
+import { isStepsModel } from "../../src/core/language/model.js";
+import type { ClaimDeclaration, Spec, VarDeclaration } from "../../src/core/language/syntax/ast.js";
+import { findWholeModel } from "../../src/core/language/syntax/memory.js";
+import { parse } from "../../src/core/language/syntax/parse.js";
+import { declarationsOf, labelsIn, localsOf } from "../../src/core/language/syntax/visit.js";
 import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import type { SpecError } from "./check.js";

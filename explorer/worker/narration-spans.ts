@@ -1,8 +1,8 @@
-import { Source, type Span } from "../../src/base/source.js";
-import type { Declaration, Template } from "../../src/steps/syntax/ast.js";
-import { sentencesOf } from "../../src/steps/syntax/narration.js";
-import { parse } from "../../src/steps/syntax/parse.js";
-import { declarationStatements } from "../../src/steps/syntax/visit.js";
+import { Source, type Span } from "../../src/core/base/source.js";
+import type { Declaration, Template } from "../../src/core/language/syntax/ast.js";
+import { sentencesOf } from "../../src/core/language/syntax/narration.js";
+import { parse } from "../../src/core/language/syntax/parse.js";
+import { declarationStatements } from "../../src/core/language/syntax/visit.js";
 
 /**
  * Returns the parts of a spec that only describe its steps: each inline `says` with the blanks before it, and the

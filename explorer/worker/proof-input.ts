@@ -1,6 +1,6 @@
-import { type ProofInput, ProofRefused } from "../../src/prove/problem.js";
-import { type EveryChoices, everyChoices } from "../../src/prove/table/every-choices.js";
-import { compile } from "../../src/steps/compile.js";
+import { compile } from "../../src/features/assembly/steps/compile.js";
+import { type ProofInput, ProofRefused } from "../../src/tools/prove/problem.js";
+import { type EveryChoices, everyChoices } from "../../src/tools/prove/table/every-choices.js";
 import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import { otherTexts, readerFor } from "./spec-files.js";

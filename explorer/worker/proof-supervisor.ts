@@ -3,7 +3,7 @@
  * The compiled Z3 is kept here for the next worker: in Firefox, the content policy of the page forbids it to hold one.
  */
 
-import { DEFAULT_PROOF_SECONDS } from "../../src/prove/options.js";
+import { DEFAULT_PROOF_SECONDS } from "../../src/tools/prove/options.js";
 import type { Context } from "./calls.js";
 import { WorkerClient } from "./client.js";
 import { type NoSolver, noSolver } from "./no-solver.js";

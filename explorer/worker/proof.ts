@@ -1,23 +1,23 @@
 /* Runs the prover. Z3 blocks its thread, so proof-supervisor.ts makes these calls in a worker of their own. */
 
-import { CallError } from "../../src/base/call-error.js";
-import { present } from "../../src/base/present.js";
-import { Source } from "../../src/base/source.js";
 import { decide, type Visit } from "../../src/check/decide/decide.js";
 import type { Decided } from "../../src/check/decide/decision.js";
 import type { Joining, Result, Way } from "../../src/check/decide/way.js";
-import type { Outline } from "../../src/engine/outline.js";
-import type { Gap } from "../../src/engine/remarks/gap.js";
-import type { ProverOptions } from "../../src/prove/options.js";
-import { type ProofInput, ProofRefused } from "../../src/prove/problem.js";
-import { prove } from "../../src/prove/prove.js";
-import type { ProofProgress } from "../../src/prove/result.js";
-import type { Solver } from "../../src/prove/solver/session.js";
-import { hint } from "../../src/prove/table/hint.js";
-import { proofTable } from "../../src/prove/table/proof-table.js";
-import type { HintOptions, ProofTable, TableOptions } from "../../src/prove/table/result.js";
-import type { TlaModel } from "../../src/prove/tla/lemmas/written.js";
-import { PROOFS, TABLES } from "../../src/prove/ways.js";
+import { CallError } from "../../src/core/base/call-error.js";
+import { present } from "../../src/core/base/present.js";
+import { Source } from "../../src/core/base/source.js";
+import type { Outline } from "../../src/core/contracts/outline.js";
+import type { Gap } from "../../src/core/contracts/remarks/gap.js";
+import type { ProverOptions } from "../../src/tools/prove/options.js";
+import { type ProofInput, ProofRefused } from "../../src/tools/prove/problem.js";
+import { prove } from "../../src/tools/prove/prove.js";
+import type { ProofProgress } from "../../src/tools/prove/result.js";
+import type { Solver } from "../../src/tools/prove/solver/session.js";
+import { hint } from "../../src/tools/prove/table/hint.js";
+import { proofTable } from "../../src/tools/prove/table/proof-table.js";
+import type { HintOptions, ProofTable, TableOptions } from "../../src/tools/prove/table/result.js";
+import type { TlaModel } from "../../src/tools/prove/tla/lemmas/written.js";
+import { PROOFS, TABLES } from "../../src/tools/prove/ways.js";
 import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 import type { Context } from "./calls.js";
@@ -118,7 +118,7 @@ async function compileOrRefuse(spec: SpecInput): Promise<Compilation> {
   return compiled;
 }
 
-type Tla = typeof import("../../src/prove/tla/table/tla-table.js");
+type Tla = typeof import("../../src/tools/prove/tla/table/tla-table.js");
 type Run<Input, Options, R> = (input: Input, solver: Solver, options: Options) => Promise<R>;
 
 async function runOn<Options, R>(
@@ -131,7 +131,7 @@ async function runOn<Options, R>(
 ): Promise<R> {
   if (!isTla(spec)) return forSteps(await proofInputOf(spec), solver, options);
   // A proof of a `.steps` spec never loads this.
-  const tla = await import("../../src/prove/tla/table/tla-table.js");
+  const tla = await import("../../src/tools/prove/tla/table/tla-table.js");
   return forTla(tla)((model as TlaModel).spec.input, solver, options);
 }
 

@@ -1,8 +1,8 @@
 import type { Diagnostic, Found, StepperState, TraceVariable } from "everystep";
-import type { Shown } from "../../src/engine/result.js";
-import { formatAvoidability } from "../../src/explore/avoidability-text.js";
-import { formatOneLine } from "../../src/report/explain-violation.js";
-import { plain } from "../../src/report/style.js";
+import { formatOneLine } from "../../src/check/report/explain-violation.js";
+import type { Shown } from "../../src/core/contracts/result.js";
+import { plain } from "../../src/core/report/style.js";
+import { formatAvoidability } from "../../src/tools/stepping/avoidability-text.js";
 import type { SpecInput } from "../types.js";
 import type { Context } from "./calls.js";
 import { diagnosticText, stepperOf } from "./compile.js";

@@ -1,5 +1,5 @@
 import type { StepperState } from "everystep";
-import { sampleStates as sample } from "../../src/explore/sample-states.js";
+import { sampleStates as sample } from "../../src/tools/stepping/sample-states.js";
 import type { SpecInput } from "../types.js";
 import type { Context } from "./calls.js";
 import { modelOf } from "./compile.js";

@@ -1,6 +1,6 @@
-import { present } from "../../src/base/present.js";
-import { formatSceneSvg, type Scene, sceneOf } from "../../src/pictures/scene/scene.js";
-import { isSameDatum } from "../../src/report/plain-data.js";
+import { present } from "../../src/core/base/present.js";
+import { isSameDatum } from "../../src/core/report/plain-data.js";
+import { formatSceneSvg, type Scene, sceneOf } from "../../src/tools/pictures/scene/scene.js";
 import { type DiagramRequest, traceOf } from "./causal-order.js";
 import { stepperOf } from "./compile.js";
 import { exampleWalk } from "./example-walk.js";

@@ -1,7 +1,7 @@
-import { CallError } from "../../src/base/call-error.js";
-import { causeOf } from "../../src/base/cause.js";
-import { formatDataNames } from "../../src/report/sharing/data-names.js";
-import { statusWithWholePaths } from "../../src/report/sharing/short-paths.js";
+import { formatDataNames } from "../../src/check/report/sharing/data-names.js";
+import { statusWithWholePaths } from "../../src/check/report/sharing/short-paths.js";
+import { CallError } from "../../src/core/base/call-error.js";
+import { causeOf } from "../../src/core/base/cause.js";
 import { checkSpec } from "./check.js";
 
 /**

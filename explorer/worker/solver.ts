@@ -1,7 +1,7 @@
 /* Loads Z3 from the folder z3/ of the site. src/node/z3-files.ts makes its files. */
 
-import type { Solver } from "../../src/prove/solver/session.js";
-import { instantiate, solverOf, type Z3Instance } from "../../src/prove/solver/z3-instance.js";
+import type { Solver } from "../../src/tools/prove/solver/session.js";
+import { instantiate, solverOf, type Z3Instance } from "../../src/tools/prove/solver/z3-instance.js";
 import { type NoSolver, noSolver } from "./no-solver.js";
 
 /** In bytes. Not every server gives the total. */

@@ -1,7 +1,7 @@
 import type { Diagnostic, TextRange } from "everystep";
-import { causeOf, withCause } from "../../src/base/cause.js";
-import { rangeOf } from "../../src/base/editor/positions.js";
-import type { Source, Span } from "../../src/base/source.js";
+import { causeOf, withCause } from "../../src/core/base/cause.js";
+import { rangeOf } from "../../src/core/base/editor/positions.js";
+import type { Source, Span } from "../../src/core/base/source.js";
 import { inPageWords } from "./page-words.js";
 
 /** An error, a finding or a note, as the page lists it. */

@@ -1,6 +1,6 @@
-import { resolvePath } from "../../src/base/sources/paths.js";
-import type { Read } from "../../src/base/sources/read-log.js";
-import { fetchTexts, type Texts } from "../../src/steps/syntax/spec-graph.js";
+import { resolvePath } from "../../src/core/base/sources/paths.js";
+import type { Read } from "../../src/core/base/sources/read-log.js";
+import { fetchTexts, type Texts } from "../../src/core/language/syntax/spec-graph.js";
 import { isTla } from "../spec-texts.js";
 import type { SpecInput } from "../types.js";
 

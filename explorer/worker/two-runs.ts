@@ -1,11 +1,16 @@
 import { findIndistinguishable, replay, type Trace } from "everystep";
-import type { Failure } from "../../src/explore/failure.js";
-import { firstRunOf } from "../../src/explore/first-run.js";
-import type { Stepper } from "../../src/explore/stepper.js";
-import { describeIndistinguishable, describeReplay, type FirstRun, type TwoRuns } from "../../src/explore/two-runs.js";
-import { walkResult } from "../../src/explore/walk-result.js";
-import { storiesOf, type TwoStories } from "../../src/pictures/two-runs-stories.js";
-import { formatOneLine } from "../../src/report/explain-violation.js";
+import { formatOneLine } from "../../src/check/report/explain-violation.js";
+import { storiesOf, type TwoStories } from "../../src/tools/pictures/two-runs-stories.js";
+import type { Failure } from "../../src/tools/stepping/failure.js";
+import { firstRunOf } from "../../src/tools/stepping/first-run.js";
+import type { Stepper } from "../../src/tools/stepping/stepper.js";
+import {
+  describeIndistinguishable,
+  describeReplay,
+  type FirstRun,
+  type TwoRuns,
+} from "../../src/tools/stepping/two-runs.js";
+import { walkResult } from "../../src/tools/stepping/walk-result.js";
 import type { SpecInput, Walk } from "../types.js";
 import type { Context } from "./calls.js";
 import { diagnosticText, stepperOf } from "./compile.js";

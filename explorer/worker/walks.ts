@@ -1,7 +1,7 @@
 import type { StepperState, StepperStep, Trace } from "everystep";
-import { completeTrace } from "../../src/explore/complete-trace.js";
-import { findStep, type Stepper } from "../../src/explore/stepper.js";
-import { endOfLoop } from "../../src/report/rising-loop.js";
+import { endOfLoop } from "../../src/check/report/rising-loop.js";
+import { completeTrace } from "../../src/tools/stepping/complete-trace.js";
+import { findStep, type Stepper } from "../../src/tools/stepping/stepper.js";
 import {
   detailOf,
   failureFingerprint,

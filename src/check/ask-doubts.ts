@@ -1,8 +1,8 @@
-import { languageOf } from "../engine/abi/language.js";
-import type { Outline } from "../engine/outline.js";
-import { needsAllStates, type Remark, withRemarks } from "../engine/remark.js";
-import type { Searched } from "../engine/remarks/doubt.js";
-import type { CheckResult } from "../engine/result.js";
+import type { Outline } from "../core/contracts/outline.js";
+import { needsAllStates, type Remark, withRemarks } from "../core/contracts/remark.js";
+import type { Searched } from "../core/contracts/remarks/doubt.js";
+import type { CheckResult } from "../core/contracts/result.js";
+import { languageOf } from "../speed/language.js";
 import { listStanding } from "./outcome/assumed.js";
 
 /* Asks the doubts of a language for the remarks that need no further search. caveats.ts asks for the others. */

@@ -1,12 +1,12 @@
-import { present } from "../base/present.js";
-import type { Engine } from "../engine/engine.js";
-import { findingOn } from "../engine/finding.js";
-import { FEW_ORDERS } from "../engine/history.js";
-import { dataFilesMember, languageMember, type Outline } from "../engine/outline.js";
-import type { SymmetryUsed } from "../engine/reduction.js";
-import type { Remark } from "../engine/remark.js";
-import type { Searched, UnforcedCheck } from "../engine/remarks/doubt.js";
-import type { Gap } from "../engine/remarks/gap.js";
+import { present } from "../core/base/present.js";
+import type { Engine } from "../core/contracts/engine.js";
+import { findingOn } from "../core/contracts/finding.js";
+import { FEW_ORDERS } from "../core/contracts/history.js";
+import { dataFilesMember, languageMember, type Outline } from "../core/contracts/outline.js";
+import type { SymmetryUsed } from "../core/contracts/reduction.js";
+import type { Remark } from "../core/contracts/remark.js";
+import type { Searched, UnforcedCheck } from "../core/contracts/remarks/doubt.js";
+import type { Gap } from "../core/contracts/remarks/gap.js";
 import {
   type CheckResult,
   type ClaimResult,
@@ -14,15 +14,15 @@ import {
   type EngineUsed,
   type FaultResult,
   listSelected,
-} from "../engine/result.js";
-import type { PathState } from "../search/path.js";
+} from "../core/contracts/result.js";
+import type { PathState } from "../core/search/path.js";
+import { claimResults } from "../core/verdict/claim-outcome.js";
+import { pathToFault } from "../core/verdict/confirm.js";
+import { coverageOf, gapsOfSearch, statusOf } from "../core/verdict/grant-holds.js";
+import { faultResult, traceOf } from "../core/verdict/trace.js";
 import { withDoubtsOnSearch } from "./ask-doubts.js";
 import { withAssumed } from "./outcome/assumed.js";
-import { claimResults } from "./outcome/claim-outcome.js";
-import { pathToFault } from "./outcome/confirm.js";
-import { coverageOf, gapsOfSearch, statusOf } from "./outcome/grant-holds.js";
 import type { SearchResult } from "./outcome/search-result.js";
-import { faultResult, traceOf } from "./outcome/trace.js";
 import type { FailureChoices } from "./point-of-no-return.js";
 import type { TemporalOutcomes } from "./temporal/claims.js";
 

@@ -1,8 +1,8 @@
-import { withinStack } from "../base/limits.js";
-import { engineFactoryOf, languageOf } from "../engine/abi/language.js";
-import type { Outline } from "../engine/outline.js";
-import type { Doubt, Question, QuestionContext } from "../engine/remarks/doubt.js";
-import type { CheckResult } from "../engine/result.js";
+import { withinStack } from "../core/base/limits.js";
+import type { Outline } from "../core/contracts/outline.js";
+import type { Doubt, Question, QuestionContext } from "../core/contracts/remarks/doubt.js";
+import type { CheckResult } from "../core/contracts/result.js";
+import { engineFactoryOf, languageOf } from "../speed/language.js";
 import { searchToEnd } from "./check-claims.js";
 import type { Clock } from "./clock.js";
 import { isCutByCaller } from "./further/search-beside.js";

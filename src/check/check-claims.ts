@@ -1,5 +1,5 @@
-import type { Outline } from "../engine/outline.js";
-import type { CheckResult } from "../engine/result.js";
+import type { Outline } from "../core/contracts/outline.js";
+import type { CheckResult } from "../core/contracts/result.js";
 import { checkOnce } from "./check-once.js";
 import { SearchLog } from "./further/search-log.js";
 import { monitor } from "./monitor/monitored.js";

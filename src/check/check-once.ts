@@ -1,7 +1,7 @@
-import { engineFactoryOf, languageOf } from "../engine/abi/language.js";
-import { asUnsupported } from "../engine/abi/unsupported.js";
-import type { Outline } from "../engine/outline.js";
-import type { CheckResult } from "../engine/result.js";
+import { asUnsupported } from "../core/contracts/language/unsupported.js";
+import type { Outline } from "../core/contracts/outline.js";
+import type { CheckResult } from "../core/contracts/result.js";
+import { engineFactoryOf, languageOf } from "../speed/language.js";
 import { withSwitches } from "./choose-engine.js";
 import { conclude, decide } from "./conclude.js";
 import { type Options, withChanges } from "./options.js";

@@ -1,4 +1,4 @@
-import type { CheckResult } from "../engine/result.js";
+import type { CheckResult } from "../core/contracts/result.js";
 
 /*
  * The time of a check. If one with `seconds: 10` resumes a checkpoint of 60 s, then after 4 s `elapsed` is 4,

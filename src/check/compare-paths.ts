@@ -1,7 +1,7 @@
-import { unlessThrown } from "../base/unless-thrown.js";
-import type { Datum } from "../engine/datum.js";
-import type { PackedSearch } from "../search/packed/search.js";
-import { NoSuchBranch } from "../search/path.js";
+import { unlessThrown } from "../core/base/unless-thrown.js";
+import type { Datum } from "../core/contracts/datum.js";
+import { NoSuchBranch } from "../core/search/path.js";
+import type { PackedSearch } from "../speed/search/packed/search.js";
 
 /** Number of unexplored states of a checkpoint that are compared with the states at the end of their paths. */
 const COMPARED_STATES = 16;

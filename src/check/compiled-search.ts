@@ -1,13 +1,14 @@
-import { present } from "../base/present.js";
-import type { CompiledModel } from "../engine/abi/abi.js";
-import type { Counters, Engine, NumberedStates } from "../engine/engine.js";
-import type { SearchCounters } from "../engine/search-counters.js";
-import type { RefinedSpec, TemporalSemantics, ViewChange, ViewPart } from "../engine/temporal.js";
-import { Projection } from "../search/graph/projection.js";
-import type { Checkpoint, Names, SearchHead, Snapshot, SymmetryNote } from "../search/packed/checkpoint.js";
-import type { PackedOptions } from "../search/packed/options.js";
-import { type RetainedStates, withOpenStates } from "../search/packed/retained-states.js";
-import { PackedSearch } from "../search/packed/search.js";
+import { present } from "../core/base/present.js";
+import type { Counters, Engine, NumberedStates } from "../core/contracts/engine.js";
+import type { SearchCounters } from "../core/contracts/search-counters.js";
+import type { RefinedSpec, TemporalSemantics, ViewChange, ViewPart } from "../core/contracts/temporal.js";
+import type { Arrival, PathState } from "../core/search/path.js";
+import type { CompiledModel } from "../speed/abi/abi.js";
+import { Projection } from "../speed/search/graph/projection.js";
+import type { Checkpoint, Names, SearchHead, Snapshot, SymmetryNote } from "../speed/search/packed/checkpoint.js";
+import type { PackedOptions } from "../speed/search/packed/options.js";
+import { type RetainedStates, withOpenStates } from "../speed/search/packed/retained-states.js";
+import { PackedSearch } from "../speed/search/packed/search.js";
 import {
   createSnapshot,
   hasUncheckedSteps,
@@ -15,9 +16,8 @@ import {
   namesOf,
   specChecksum,
   VerifiedCheckpoint,
-} from "../search/packed/snapshot.js";
-import type { Arrival, PathState } from "../search/path.js";
-import { sampledNumbers } from "../search/storage/state-sample.js";
+} from "../speed/search/packed/snapshot.js";
+import { sampledNumbers } from "../speed/search/storage/state-sample.js";
 import { hasSamePaths } from "./compare-paths.js";
 import { LoweredGuard } from "./lowered/guard.js";
 import type { AbstractSteps, Effort, GraphWithPredicates } from "./outcome/search-result.js";

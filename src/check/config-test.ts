@@ -1,12 +1,12 @@
 /* What a test of a TLA+ configuration demands. Unlike a `model`, it checks claims that no expectation names. */
-import { type ChosenModel, type Expectation, isFaultOf } from "../base/claims.js";
-import { gapsOf } from "../engine/remarks/gap.js";
-import type { CheckResult, ClaimResult } from "../engine/result.js";
-import type { FaultKind } from "../engine/transition-system.js";
+import { type ChosenModel, type Expectation, isFaultOf } from "../core/base/claims.js";
+import { gapsOf } from "../core/contracts/remarks/gap.js";
+import type { CheckResult, ClaimResult } from "../core/contracts/result.js";
+import type { FaultKind } from "../core/contracts/transition-system.js";
+import { isGranted, isUnrefutedInside } from "../core/verdict/grant-holds.js";
 import { listUnmet } from "./expectations.js";
 import { PAST_FAILURE } from "./further/budgets.js";
 import type { Request } from "./options/request.js";
-import { isGranted, isUnrefutedInside } from "./outcome/grant-holds.js";
 import { hasEndedAtAnswer } from "./test-answer.js";
 
 /** True if the first search stops at the first violation, as TLC does. The states after that may be infinitely many. */

@@ -1,12 +1,12 @@
-import { present } from "../base/present.js";
-import type { CompiledModel } from "../engine/abi/abi.js";
-import { armsIn } from "../engine/abi/arm-sets.js";
-import { noNodes } from "../engine/abi/stored-layout.js";
-import type { Counters, Engine } from "../engine/engine.js";
-import type { SearchCounters } from "../engine/search-counters.js";
-import { Covering, type CoveringOptions } from "../search/covering/covering.js";
-import type { Arrival } from "../search/path.js";
-import { sampledNumbers } from "../search/storage/state-sample.js";
+import { present } from "../core/base/present.js";
+import type { Counters, Engine } from "../core/contracts/engine.js";
+import type { SearchCounters } from "../core/contracts/search-counters.js";
+import type { Arrival } from "../core/search/path.js";
+import type { CompiledModel } from "../speed/abi/abi.js";
+import { armsIn } from "../speed/abi/arm-sets.js";
+import { noNodes } from "../speed/abi/stored-layout.js";
+import { Covering, type CoveringOptions } from "../speed/search/covering/covering.js";
+import { sampledNumbers } from "../speed/search/storage/state-sample.js";
 import { type EventOptions, ReplayedEvents } from "./replayed-events.js";
 import type { Search } from "./search.js";
 

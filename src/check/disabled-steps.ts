@@ -1,7 +1,7 @@
-import type { Engine } from "../engine/engine.js";
-import { BlockedBranches } from "../engine/nearest-first.js";
-import type { Wait } from "../engine/result.js";
-import type { BlockedBranch } from "../engine/step-code.js";
+import type { Engine } from "../core/contracts/engine.js";
+import { BlockedBranches } from "../core/contracts/nearest-first.js";
+import type { Wait } from "../core/contracts/result.js";
+import type { BlockedBranch } from "../core/contracts/step-code.js";
 
 /*
  * Says which conditions disable an action in a state, in either language:

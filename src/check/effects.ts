@@ -1,5 +1,5 @@
-import { languageOf } from "../engine/abi/language.js";
-import type { Outline } from "../engine/outline.js";
+import type { Outline } from "../core/contracts/outline.js";
+import { languageOf } from "../speed/language.js";
 
 /** True if a step may use registers, counters or random values, or write a file. Mere output is muted. */
 export function hasEffects(model: Outline): boolean {

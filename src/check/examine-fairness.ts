@@ -1,8 +1,8 @@
-import { asUnsupported, type Unsupported } from "../engine/abi/unsupported.js";
-import type { UnforcedCheck } from "../engine/remarks/doubt.js";
-import { reasonOf } from "../search/storage/memory-budget.js";
-import { claimOf } from "./outcome/claim-outcome.js";
-import { isGranted } from "./outcome/grant-holds.js";
+import { asUnsupported, type Unsupported } from "../core/contracts/language/unsupported.js";
+import type { UnforcedCheck } from "../core/contracts/remarks/doubt.js";
+import { claimOf } from "../core/verdict/claim-outcome.js";
+import { isGranted } from "../core/verdict/grant-holds.js";
+import { reasonOf } from "../speed/search/storage/memory-budget.js";
 import type { ExploredCheck } from "./running/plan.js";
 import { runToEnd } from "./temporal/check-temporal.js";
 

@@ -1,11 +1,11 @@
-import { isByEvents, MODEL_BOUNDS } from "../base/bounds.js";
-import type { ChosenModel, Expectation } from "../base/claims.js";
-import type { Span } from "../base/source.js";
-import type { CheckVerdicts, ClaimResult } from "../engine/result.js";
+import { isByEvents, MODEL_BOUNDS } from "../core/base/bounds.js";
+import type { ChosenModel, Expectation } from "../core/base/claims.js";
+import type { Span } from "../core/base/source.js";
+import type { CheckVerdicts, ClaimResult } from "../core/contracts/result.js";
+import { isGranted } from "../core/verdict/grant-holds.js";
+import { isFromLasso, lengthOf } from "../core/verdict/trace.js";
 import type { CheckOptions } from "./options.js";
 import { CUT_WITHIN_BOUNDS, findCovering } from "./outcome/accept-bounds.js";
-import { isGranted } from "./outcome/grant-holds.js";
-import { isFromLasso, lengthOf } from "./outcome/trace.js";
 import { isCutByMachine } from "./outcome/unfinished.js";
 import { DISABLED, isAboutSteps } from "./symmetry-reduction.js";
 

@@ -1,8 +1,8 @@
-import { present } from "../base/present.js";
-import type { Engine, Refused } from "../engine/engine.js";
-import { NO_PLACE, noteOn, type Slowdown, WIDE_STEP } from "../engine/note.js";
-import { excerptOf, type Outline } from "../engine/outline.js";
-import type { WideStep } from "../engine/search-counters.js";
+import { present } from "../core/base/present.js";
+import type { Engine, Refused } from "../core/contracts/engine.js";
+import { NO_PLACE, noteOn, type Slowdown, WIDE_STEP } from "../core/contracts/note.js";
+import { excerptOf, type Outline } from "../core/contracts/outline.js";
+import type { WideStep } from "../core/contracts/search-counters.js";
 import type { Session } from "./options/session.js";
 import type { PreparedCheck } from "./prepare.js";
 import type { SearchPlan } from "./running/plan.js";

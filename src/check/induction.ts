@@ -1,19 +1,19 @@
-import { present } from "../base/present.js";
-import { languageOf } from "../engine/abi/language.js";
-import { asUnsupported } from "../engine/abi/unsupported.js";
-import type { Engine } from "../engine/engine.js";
-import type { FaultResult, InductionResult } from "../engine/result.js";
-import type { Induction, InductionCounterexample } from "../engine/temporal.js";
-import { inTimeSlices } from "../engine/time-slices.js";
-import type { Fault } from "../engine/transition-system.js";
-import { CompiledInduction } from "../search/induction/compiled-induction.js";
-import { locationOf } from "../search/verdicts.js";
-import { Random } from "../search/walk/random-walk.js";
+import { present } from "../core/base/present.js";
+import type { Engine } from "../core/contracts/engine.js";
+import { asUnsupported } from "../core/contracts/language/unsupported.js";
+import type { FaultResult, InductionResult } from "../core/contracts/result.js";
+import type { Induction, InductionCounterexample } from "../core/contracts/temporal.js";
+import { inTimeSlices } from "../core/contracts/time-slices.js";
+import type { Fault } from "../core/contracts/transition-system.js";
+import { locationOf } from "../core/search/verdicts.js";
+import { claimOf, hasNoViolation, type Outcome, undecidedOutcome } from "../core/verdict/claim-outcome.js";
+import { coverageOf, cuttingConstraints, grantHolds } from "../core/verdict/grant-holds.js";
+import { faultIn, traceOf } from "../core/verdict/trace.js";
+import { languageOf } from "../speed/language.js";
+import { CompiledInduction } from "../speed/search/induction/compiled-induction.js";
+import { Random } from "../speed/search/walk/random-walk.js";
 import type { CheckOptions } from "./options.js";
-import { claimOf, hasNoViolation, type Outcome, undecidedOutcome } from "./outcome/claim-outcome.js";
-import { coverageOf, cuttingConstraints, grantHolds } from "./outcome/grant-holds.js";
 import { isFinished, type SearchResult } from "./outcome/search-result.js";
-import { faultIn, traceOf } from "./outcome/trace.js";
 import type { TemporalOutcomes } from "./temporal/claims.js";
 
 /*

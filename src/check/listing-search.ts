@@ -1,8 +1,8 @@
-import { present } from "../base/present.js";
-import type { Engine } from "../engine/engine.js";
-import type { BreadthOptions } from "../search/breadth-first.js";
-import { NOWHERE } from "../search/visited-set.js";
-import { confirmTruth } from "./outcome/confirm.js";
+import { present } from "../core/base/present.js";
+import type { Engine } from "../core/contracts/engine.js";
+import type { BreadthOptions } from "../core/search/breadth-first.js";
+import { NOWHERE } from "../core/search/visited-set.js";
+import { confirmTruth } from "../core/verdict/confirm.js";
 import { ReferenceSearch } from "./reference-search.js";
 
 /*

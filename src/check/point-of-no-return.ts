@@ -1,17 +1,17 @@
-import type { Engine } from "../engine/engine.js";
-import type { Avoidable, Choices, OtherChoice, StateChoices, TraceStep } from "../engine/result.js";
-import { runSliced } from "../engine/time-slices.js";
-import { type Fault, type TransitionSystem, visitBranches } from "../engine/transition-system.js";
-import { Avoidance, type Forbidden } from "../search/avoidability.js";
-import { type PathState, stepTo } from "../search/path.js";
-import { type During, locationOf } from "../search/verdicts.js";
-import { NOWHERE, VisitedSet } from "../search/visited-set.js";
+import type { Engine } from "../core/contracts/engine.js";
+import type { Avoidable, Choices, OtherChoice, StateChoices, TraceStep } from "../core/contracts/result.js";
+import { runSliced } from "../core/contracts/time-slices.js";
+import { type Fault, type TransitionSystem, visitBranches } from "../core/contracts/transition-system.js";
+import { type PathState, stepTo } from "../core/search/path.js";
+import { type During, locationOf } from "../core/search/verdicts.js";
+import { NOWHERE, VisitedSet } from "../core/search/visited-set.js";
+import { pathOfStep } from "../core/verdict/trace.js";
+import { Avoidance, type Forbidden } from "../speed/search/avoidability.js";
 import type { SearchResult } from "./outcome/search-result.js";
-import { pathOfStep } from "./outcome/trace.js";
 
 /*
  * Finds the point of no return of a trace that ends in a violation: the last state from which the violation could be
- * avoided. Also finds the alternatives in each state. search/avoidability.ts defines what avoiding means.
+ * avoided. Also finds the alternatives in each state. speed/search/avoidability.ts defines what avoiding means.
  */
 
 export const MAX_STATES = 200_000;

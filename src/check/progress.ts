@@ -1,5 +1,5 @@
-import type { Outline } from "../engine/outline.js";
-import type { SearchCounters } from "../engine/search-counters.js";
+import type { Outline } from "../core/contracts/outline.js";
+import type { SearchCounters } from "../core/contracts/search-counters.js";
 import type { Clock } from "./clock.js";
 import type { Progress, Session } from "./options/session.js";
 

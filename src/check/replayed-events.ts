@@ -1,15 +1,15 @@
-import { present } from "../base/present.js";
-import { claimKinds, FALSE, FAULT } from "../engine/abi/abi.js";
-import { EFFECT, LATE } from "../engine/abi/hosted.js";
-import { Unsupported } from "../engine/abi/unsupported.js";
-import type { Engine } from "../engine/engine.js";
-import type { SearchCounters } from "../engine/search-counters.js";
-import type { Fault, Truth } from "../engine/transition-system.js";
-import { OrbitSystem } from "../search/orbit-system.js";
-import type { SearchEvent } from "../search/packed/checkpoint.js";
-import type { SearchListener } from "../search/packed/search-listener.js";
-import { type Arrival, PathReplay, type PathState, stepTo } from "../search/path.js";
-import { type During, type FoundStep, Verdicts } from "../search/verdicts.js";
+import { present } from "../core/base/present.js";
+import type { Engine } from "../core/contracts/engine.js";
+import { Unsupported } from "../core/contracts/language/unsupported.js";
+import type { SearchCounters } from "../core/contracts/search-counters.js";
+import type { Fault, Truth } from "../core/contracts/transition-system.js";
+import { type Arrival, PathReplay, type PathState, stepTo } from "../core/search/path.js";
+import { type During, type FoundStep, Verdicts } from "../core/search/verdicts.js";
+import { claimKinds, FALSE, FAULT } from "../speed/abi/abi.js";
+import { EFFECT, LATE } from "../speed/abi/hosted.js";
+import { OrbitSystem } from "../speed/search/orbit-system.js";
+import type { SearchEvent } from "../speed/search/packed/checkpoint.js";
+import type { SearchListener } from "../speed/search/packed/search-listener.js";
 
 /*
  * Compiled code only reports that something is false, or that evaluation failed somewhere. The engine replays the path

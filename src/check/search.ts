@@ -1,11 +1,11 @@
-import type { Span } from "../base/source.js";
-import type { LoweredModel, Lowering, LoweringLimits } from "../engine/abi/lowering.js";
-import type { Unsupported } from "../engine/abi/unsupported.js";
-import type { Engine } from "../engine/engine.js";
-import type { EngineUsed } from "../engine/result.js";
-import type { BreadthOptions } from "../search/breadth-first.js";
-import type { Checkpoint, Snapshot, SymmetryNote } from "../search/packed/checkpoint.js";
-import type { TeamGrowth } from "../search/runtime/team-growth.js";
+import type { Span } from "../core/base/source.js";
+import type { Engine } from "../core/contracts/engine.js";
+import type { Unsupported } from "../core/contracts/language/unsupported.js";
+import type { EngineUsed } from "../core/contracts/result.js";
+import type { BreadthOptions } from "../core/search/breadth-first.js";
+import type { LoweredModel, Lowering, LoweringLimits } from "../speed/abi/lowering.js";
+import type { Checkpoint, Snapshot, SymmetryNote } from "../speed/search/packed/checkpoint.js";
+import type { TeamGrowth } from "../speed/search/runtime/team-growth.js";
 import type { SearchResult } from "./outcome/search-result.js";
 import type { PausableSearch } from "./temporal/early-refutation.js";
 

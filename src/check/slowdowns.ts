@@ -1,6 +1,6 @@
-import { NO_PLACE, noteOn, type Slowdown } from "../engine/note.js";
-import { type Remark, subjectOf } from "../engine/remark.js";
-import type { SearchCounters } from "../engine/search-counters.js";
+import { NO_PLACE, noteOn, type Slowdown } from "../core/contracts/note.js";
+import { type Remark, subjectOf } from "../core/contracts/remark.js";
+import type { SearchCounters } from "../core/contracts/search-counters.js";
 import { workOf } from "./lowered/pace.js";
 
 /** A shorter search ends before anybody waits for it. */

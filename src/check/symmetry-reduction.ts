@@ -1,30 +1,30 @@
-import { present } from "../base/present.js";
-import { unlessThrown } from "../base/unless-thrown.js";
-import type { Counters, Engine, EngineFactory, Symmetry } from "../engine/engine.js";
-import { choiceOf, type RepresentativeChoice } from "../engine/language/representative-choice.js";
-import { type ClaimOutline, excerptOf } from "../engine/outline.js";
-import { Permutations } from "../engine/permutations.js";
-import type { SymmetryUsed } from "../engine/reduction.js";
-import { type RefinedSpec, type TemporalSemantics, TooManyCases } from "../engine/temporal.js";
+import { present } from "../core/base/present.js";
+import { unlessThrown } from "../core/base/unless-thrown.js";
+import type { Counters, Engine, EngineFactory, Symmetry } from "../core/contracts/engine.js";
+import { choiceOf, type RepresentativeChoice } from "../core/contracts/language/representative-choice.js";
+import { type ClaimOutline, excerptOf } from "../core/contracts/outline.js";
+import { Permutations } from "../core/contracts/permutations.js";
+import type { SymmetryUsed } from "../core/contracts/reduction.js";
+import { type RefinedSpec, type TemporalSemantics, TooManyCases } from "../core/contracts/temporal.js";
 import {
   EvaluationFault,
   type Fault,
   type TransitionSystem,
   type Truth,
   visitBranches,
-} from "../engine/transition-system.js";
-import { findStep, OrbitMismatch, OrbitSystem, unpermuted } from "../search/orbit-system.js";
-import type { SymmetryNote } from "../search/packed/checkpoint.js";
-import { type PathState, stepTo } from "../search/path.js";
-import type { FoundFault, Verdicts } from "../search/verdicts.js";
+} from "../core/contracts/transition-system.js";
+import { type PathState, stepTo } from "../core/search/path.js";
+import type { FoundFault, Verdicts } from "../core/search/verdicts.js";
+import { claimOf } from "../core/verdict/claim-outcome.js";
+import { findStep, OrbitMismatch, OrbitSystem, unpermuted } from "../speed/search/orbit-system.js";
+import type { SymmetryNote } from "../speed/search/packed/checkpoint.js";
 import type { CheckOptions } from "./options.js";
-import { claimOf } from "./outcome/claim-outcome.js";
 import { isFinished, type SearchResult } from "./outcome/search-result.js";
 import { propertyOrbits } from "./temporal/orbit-claims.js";
 import { findAsymmetry } from "./verify-symmetry.js";
 
 /*
- * Searches one state of each orbit (typed/symmetry/orbits.ts), if that is sufficient. A predicate of single states has
+ * Searches one state of each orbit (speed/symmetry/orbits.ts), if that is sufficient. A predicate of single states has
  * the same value in all states of an orbit. A step is checked before its successor is permuted. Claims about behaviours
  * follow members along the steps (temporal/orbit-claims.ts). Inductive steps are counted from type-correct states, so a
  * check of one visits every state.
@@ -32,7 +32,7 @@ import { findAsymmetry } from "./verify-symmetry.js";
  * Everything that a search finds is reported with a trace of the spec itself. The trace follows the orbits that the
  * search visited, and the finding is confirmed in its last state.
  *
- * If an error may depend on the order of symmetric values, the eager model (typed/symmetry/eager-evaluation.ts) is
+ * If an error may depend on the order of symmetric values, the eager model (speed/symmetry/eager-evaluation.ts) is
  * searched. As soon as that has an error, all states are searched with the original model.
  */
 

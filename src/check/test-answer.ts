@@ -1,9 +1,9 @@
-/* When the traces of an incomplete search are enough for a test. agenda/ending/end-search.ts ends such a search. */
-import type { ChosenModel, Expectation } from "../base/claims.js";
-import { gapsOf } from "../engine/remarks/gap.js";
-import type { CheckResult, ClaimResult } from "../engine/result.js";
+/* When the traces of an incomplete search are enough for a test. features/endless/end-search.ts ends such a search. */
+import type { ChosenModel, Expectation } from "../core/base/claims.js";
+import { gapsOf } from "../core/contracts/remarks/gap.js";
+import type { CheckResult, ClaimResult } from "../core/contracts/result.js";
+import { isFromLasso } from "../core/verdict/trace.js";
 import { compareExpectations, listUnmet } from "./expectations.js";
-import { isFromLasso } from "./outcome/trace.js";
 
 /** Returns a sentence for each unmet expectation of a `model`, and the claims that may stay undecided and do. */
 export function compareModel(result: CheckResult, tested: ChosenModel, unreduced?: CheckResult) {

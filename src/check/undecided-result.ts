@@ -1,7 +1,7 @@
-import { dataFilesMember, languageMember, type Outline } from "../engine/outline.js";
-import type { CheckResult, ClaimResult, Cut } from "../engine/result.js";
+import { dataFilesMember, languageMember, type Outline } from "../core/contracts/outline.js";
+import type { CheckResult, ClaimResult, Cut } from "../core/contracts/result.js";
+import { selectClaims } from "../core/verdict/select-claims.js";
 import type { Progress } from "./options.js";
-import { selectClaims } from "./select-claims.js";
 
 /** Returns the result of a check whose search is lost, or has not begun. */
 export function undecidedResult(

@@ -1,10 +1,10 @@
-import { present } from "../base/present.js";
-import type { Engine, Symmetry } from "../engine/engine.js";
-import type { Permutation } from "../engine/permutations.js";
-import type { Property, TemporalSemantics } from "../engine/temporal.js";
-import type { Truth } from "../engine/transition-system.js";
-import { VisitedSet } from "../search/visited-set.js";
-import { claimOf } from "./outcome/claim-outcome.js";
+import { present } from "../core/base/present.js";
+import type { Engine, Symmetry } from "../core/contracts/engine.js";
+import type { Permutation } from "../core/contracts/permutations.js";
+import type { Property, TemporalSemantics } from "../core/contracts/temporal.js";
+import type { Truth } from "../core/contracts/transition-system.js";
+import { VisitedSet } from "../core/search/visited-set.js";
+import { claimOf } from "../core/verdict/claim-outcome.js";
 import type { SearchResult } from "./outcome/search-result.js";
 import { type RefinementCheck, refinementChecks } from "./temporal/refinement.js";
 

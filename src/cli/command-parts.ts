@@ -1,5 +1,5 @@
 import { Command, Option } from "commander";
-import { columnFormats, formats } from "../report/formats/formats.js";
+import { columnFormats, formats } from "../check/report/formats/formats.js";
 import type { ExitStatus } from "./exit-status.js";
 import {
   collect,

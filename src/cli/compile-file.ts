@@ -1,10 +1,10 @@
-import { isError } from "../base/diagnostic.js";
-import { languageOfFile } from "../engine/language.js";
-import type { Outline } from "../engine/outline.js";
+import { isError } from "../core/base/diagnostic.js";
+import { languageOfFile } from "../core/contracts/language.js";
+import type { Outline } from "../core/contracts/outline.js";
+import { formatDiagnostics, formatDiagnosticsJson } from "../core/report/diagnostics.js";
+import { sanitize } from "../core/report/printable-text.js";
+import { useLanguage } from "../core/report/values.js";
 import { compileAnyFile, type FileCompilation, type SpecOptions } from "../node/compile-file.js";
-import { formatDiagnostics, formatDiagnosticsJson } from "../report/diagnostics.js";
-import { sanitize } from "../report/printable-text.js";
-import { useLanguage } from "../report/values.js";
 import { readSpec } from "./read-spec.js";
 import { send, termination } from "./supervisor/supervisor-messages.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";

@@ -1,5 +1,5 @@
 import { type Decided, isWorse, type Verdict } from "../check/decide/decision.js";
-import type { Status } from "../engine/result.js";
+import type { Status } from "../core/contracts/result.js";
 
 /** Exit statuses. The last line of every `--help` and docs/cli.md list them. */
 export const status = {

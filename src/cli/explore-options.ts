@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError } from "commander";
-import { readLinkBase } from "../report/formats/html-page.js";
+import { readLinkBase } from "../check/report/formats/html-page.js";
 import { parsePort } from "./option-values.js";
 
 export function addExploreOptions(command: Command): Command {

@@ -1,15 +1,15 @@
 import { readdirSync, statSync } from "node:fs";
 import { dirname, relative, sep, win32 } from "node:path";
-import { resolvePath } from "../base/sources/paths.js";
-import { type Read, ReadLog, type StoredFile } from "../base/sources/read-log.js";
-import type { SpecData } from "../base/spec-data.js";
-import type { Outline } from "../engine/outline.js";
+import { resolvePath } from "../core/base/sources/paths.js";
+import { type Read, ReadLog, type StoredFile } from "../core/base/sources/read-log.js";
+import type { SpecData } from "../core/base/spec-data.js";
+import type { Outline } from "../core/contracts/outline.js";
+import { type NamedFiles, otherFiles, withShortNames } from "../core/language/syntax/spec-graph.js";
 import { attempt } from "../node/attempt.js";
 import { type FileCompilation, filesOf, refuseTlaOptions, type SpecOptions } from "../node/compile-file.js";
 import { isIdleVariable } from "../node/data-variables.js";
 import { createFileReader, readSpec } from "../node/files.js";
 import { withoutUnreadVariables } from "../node/unread-variables.js";
-import { type NamedFiles, otherFiles, withShortNames } from "../steps/syntax/spec-graph.js";
 import { printDiagnostics } from "./compile-file.js";
 
 /** Knows both separators, since a saved run may come from another system. */

@@ -1,16 +1,16 @@
-import { Source } from "../base/source.js";
-import { editFiles } from "../engine/crash-caveat.js";
-import type { Outline } from "../engine/outline.js";
-import type { CheckResult } from "../engine/result.js";
-import type { SimulationResult } from "../engine/simulation-result.js";
-import { ColumnError, chooseColumns, refuseWrongColumns } from "../explore/tabulate.js";
+import type { FigureFormat } from "../check/report/formats/formats.js";
+import { type Figure, figureOf } from "../check/report/titled-traces.js";
+import type { ChosenColumns } from "../check/report/trace.js";
+import { Source } from "../core/base/source.js";
+import { editFiles } from "../core/contracts/crash-caveat.js";
+import type { Outline } from "../core/contracts/outline.js";
+import type { CheckResult } from "../core/contracts/result.js";
+import type { SimulationResult } from "../core/contracts/simulation-result.js";
+import { formatDiagnostics } from "../core/report/diagnostics.js";
 import type { Run } from "../node/saved-run.js";
-import { formatFigure, needsModel } from "../pictures/figures.js";
-import { NoSceneError } from "../pictures/scene/scene.js";
-import { formatDiagnostics } from "../report/diagnostics.js";
-import type { FigureFormat } from "../report/formats/formats.js";
-import { type Figure, figureOf } from "../report/titled-traces.js";
-import type { ChosenColumns } from "../report/trace.js";
+import { formatFigure, needsModel } from "../tools/pictures/figures.js";
+import { NoSceneError } from "../tools/pictures/scene/scene.js";
+import { ColumnError, chooseColumns, refuseWrongColumns } from "../tools/stepping/tabulate.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 
 export interface ColumnOptions {

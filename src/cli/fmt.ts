@@ -1,14 +1,14 @@
 import { realpathSync } from "node:fs";
-import { importGraph } from "../base/sources/import-graph.js";
+import { importGraph } from "../core/base/sources/import-graph.js";
+import { includesIn, specOfPart } from "../core/language/syntax/references.js";
+import { formatDiagnostics } from "../core/report/diagnostics.js";
+import { pluralize } from "../core/report/phrases.js";
+import { sanitize } from "../core/report/printable-text.js";
 import { format, Source } from "../index.js";
 import { attempt } from "../node/attempt.js";
 import { refuseTla } from "../node/compile-file.js";
 import { CallError } from "../node/errors.js";
 import { createFileReader, findSpecs, readSpec, writeOutput } from "../node/files.js";
-import { formatDiagnostics } from "../report/diagnostics.js";
-import { pluralize } from "../report/phrases.js";
-import { sanitize } from "../report/printable-text.js";
-import { includesIn, specOfPart } from "../steps/syntax/references.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { styleFor, writeError, writeOut } from "./terminal.js";
 

@@ -1,13 +1,13 @@
 import { readFileSync } from "node:fs";
 import { brotliDecompressSync } from "node:zlib";
-import type { Outline } from "../engine/outline.js";
-import type { CheckResult } from "../engine/result.js";
+import { embedRun, readLinkBase } from "../check/report/formats/html-page.js";
+import { dataNamesOf, formatDataNames } from "../check/report/sharing/data-names.js";
+import { mapData, pathReplacer } from "../check/report/sharing/replace.js";
+import { withShortPaths } from "../check/report/sharing/short-paths.js";
+import type { Outline } from "../core/contracts/outline.js";
+import type { CheckResult } from "../core/contracts/result.js";
 import type { FileCompilation, SpecOptions } from "../node/compile-file.js";
 import { withoutUnreadVariables } from "../node/unread-variables.js";
-import { embedRun, readLinkBase } from "../report/formats/html-page.js";
-import { dataNamesOf, formatDataNames } from "../report/sharing/data-names.js";
-import { mapData, pathReplacer } from "../report/sharing/replace.js";
-import { withShortPaths } from "../report/sharing/short-paths.js";
 import { explorerSpec, shortFileNames } from "./explorer-spec.js";
 import { writeError } from "./terminal.js";
 

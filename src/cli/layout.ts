@@ -1,6 +1,6 @@
+import { formatLayout } from "../check/report/state-layout.js";
 import { stateLayout } from "../index.js";
 import { compileFile, refuseTla, type SpecOptions, unsupported } from "../node/compile-file.js";
-import { formatLayout } from "../report/state-layout.js";
 import { printDiagnostics } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { readSpec } from "./read-spec.js";

@@ -1,8 +1,8 @@
 import { realpathSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { importGraph } from "../base/sources/import-graph.js";
+import { importGraph } from "../core/base/sources/import-graph.js";
+import { referencesIn, specOfPart } from "../core/language/syntax/references.js";
 import { attempt } from "../node/attempt.js";
-import { referencesIn, specOfPart } from "../steps/syntax/references.js";
 
 interface FoundSpec {
   readonly path: string;

@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
+import { sanitize } from "../core/report/printable-text.js";
 import { compile } from "../index.js";
 import { fileExists, invalidName } from "../node/errors.js";
 import { writeOutput } from "../node/files.js";
-import { sanitize } from "../report/printable-text.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { writeOut } from "./terminal.js";
 

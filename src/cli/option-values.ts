@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from "commander";
-import { type Axis, type Bounds, boundsFrom, type EventBound } from "../base/bounds.js";
-import { limits } from "../base/limits.js";
+import { type Axis, type Bounds, boundsFrom, type EventBound } from "../core/base/bounds.js";
+import { limits } from "../core/base/limits.js";
 import { constantTwice, malformedConstant } from "../node/errors.js";
 import { MIN_MEMORY } from "../node/free-memory.js";
 

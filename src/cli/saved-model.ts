@@ -1,9 +1,9 @@
-import type { Source } from "../base/source.js";
-import type { Outline } from "../engine/outline.js";
+import { isAllowedDeadlock } from "../check/report/claims.js";
+import type { Source } from "../core/base/source.js";
+import type { Outline } from "../core/contracts/outline.js";
 import { createFileCompiler, type FileCompilation, type SpecOptions } from "../node/compile-file.js";
 import { runWithoutModules } from "../node/errors.js";
 import type { Run } from "../node/saved-run.js";
-import { isAllowedDeadlock } from "../report/claims.js";
 
 /** Like `compileSaved`, for a run of any language. */
 export async function compileAnySaved(

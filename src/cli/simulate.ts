@@ -1,16 +1,9 @@
-import { present } from "../base/present.js";
 import { startClock } from "../check/clock.js";
 import { decide } from "../check/decide/decide.js";
 import { SIMULATIONS } from "../check/decide/simulations.js";
-import { simulateWithHangs } from "../check/simulation/simulate-hangs.js";
-import { languageOf } from "../engine/abi/language.js";
-import type { SimulationResult } from "../engine/simulation-result.js";
-import { refuseUnknownClaims, type SpecOptions, unsupported } from "../node/compile-file.js";
-import { affordableWorkers, checkResources, type EngineName } from "../node/resource-limits.js";
-import { NodeThreads } from "../node/search-threads.js";
-import { formatSimulationResult } from "../report/formats/format-result.js";
-import { isFigureFormat, type simulationFormats } from "../report/formats/formats.js";
-import { withoutAccepted } from "../report/remarks/of-warnings.js";
+import { formatSimulationResult } from "../check/report/formats/format-result.js";
+import { isFigureFormat, type simulationFormats } from "../check/report/formats/formats.js";
+import { withoutAccepted } from "../check/report/remarks/of-warnings.js";
 import {
   checksNoClaim,
   coversClaims,
@@ -18,9 +11,16 @@ import {
   formatSimulation,
   formatVerdict,
   hasNoInitialState,
-} from "../report/simulation.js";
-import { figureOf } from "../report/titled-traces.js";
-import type { TraceDisplay } from "../report/trace.js";
+} from "../check/report/simulation.js";
+import { figureOf } from "../check/report/titled-traces.js";
+import type { TraceDisplay } from "../check/report/trace.js";
+import { present } from "../core/base/present.js";
+import type { SimulationResult } from "../core/contracts/simulation-result.js";
+import { simulateWithHangs } from "../features/assembly/simulate-hangs.js";
+import { refuseUnknownClaims, type SpecOptions, unsupported } from "../node/compile-file.js";
+import { affordableWorkers, checkResources, type EngineName } from "../node/resource-limits.js";
+import { NodeThreads } from "../node/search-threads.js";
+import { languageOf } from "../speed/language.js";
 import { limitAssumptions, loadFile } from "./compile-file.js";
 import { type ExitStatus, exitStatusOf, status } from "./exit-status.js";
 import { acceptColumns, type ColumnOptions, columnsForText, printFigure } from "./figures.js";

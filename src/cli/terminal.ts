@@ -1,5 +1,5 @@
+import { coloured, plain, type Style } from "../core/report/style.js";
 import { onNewCommand } from "../node/watch/command-state.js";
-import { coloured, plain, type Style } from "../report/style.js";
 
 let hasOutput = false;
 onNewCommand(() => {

@@ -1,8 +1,4 @@
 import { basename } from "node:path";
-import { formatCommand, type OptionChanges } from "../base/advised-command.js";
-import type { ChosenModel } from "../base/claims.js";
-import type { Diagnostic } from "../base/diagnostic.js";
-import { present } from "../base/present.js";
 import { compareConfig, expectsOneFailure, joinPastFailure, optionsPastFailure } from "../check/config-test.js";
 import { listErrors } from "../check/decide/checks.js";
 import { decide } from "../check/decide/decide.js";
@@ -11,14 +7,46 @@ import { expectsOnlyProofs, listSkippedCounts, unreducedOptions } from "../check
 import { type OtherModel, withoutTakenElsewhere } from "../check/further/taken-elsewhere.js";
 import type { InternalOptions } from "../check/options.js";
 import { isCutByMachine } from "../check/outcome/unfinished.js";
+import { describeUnfinishedTest } from "../check/report/advice/unfinished-test.js";
+import { listExpectedBounds } from "../check/report/expected-result.js";
+import {
+  acceptingTextOf,
+  applyStrict,
+  joinTestRemarks,
+  listTestRemarks,
+  listUnaccepted,
+} from "../check/report/remarks/of-tests.js";
+import { shownCountsOf } from "../check/report/remarks/renumbering.js";
+import { formatMemoryBoundLines } from "../check/report/steps/memory-bound.js";
+import { formatMisfit } from "../check/report/steps/run-verdict.js";
+import {
+  formatJunit,
+  formatName,
+  formatOutcome,
+  formatSummary,
+  formatTestJson,
+  formatUnexpectedHistories,
+  isJunit,
+  measureNames,
+  type SkippedTest,
+  type TestOutcome,
+} from "../check/report/test-results.js";
+import { formatUndecided } from "../check/report/verdict/undecided.js";
 import { acceptsAnyTrace, compareModel, hasSurprise, isOpenByGaps } from "../check/test-answer.js";
-import { languageOf } from "../engine/abi/language.js";
-import { allExcluded, type Combination, listAssignments } from "../engine/language/combinations.js";
-import { MEMORY } from "../engine/memory/buffers.js";
-import type { Outline } from "../engine/outline.js";
-import { hasRemark } from "../engine/remark.js";
-import { gapsOf } from "../engine/remarks/gap.js";
-import { type CheckResult, listSelected } from "../engine/result.js";
+import { formatCommand, type OptionChanges } from "../core/base/advised-command.js";
+import type { ChosenModel } from "../core/base/claims.js";
+import type { Diagnostic } from "../core/base/diagnostic.js";
+import { present } from "../core/base/present.js";
+import { allExcluded, type Combination, listAssignments } from "../core/contracts/language/combinations.js";
+import { MEMORY } from "../core/contracts/memory/buffers.js";
+import type { Outline } from "../core/contracts/outline.js";
+import { hasRemark } from "../core/contracts/remark.js";
+import { gapsOf } from "../core/contracts/remarks/gap.js";
+import { type CheckResult, listSelected } from "../core/contracts/result.js";
+import { isStepsModel } from "../core/language/model.js";
+import { formatCutReason, formatTimeLimit, joinWords } from "../core/report/phrases.js";
+import { sanitize } from "../core/report/printable-text.js";
+import type { Style } from "../core/report/style.js";
 import { checkWithin } from "../node/check-within.js";
 import { describeExclusion, type FileCompilation, inputsOf, type SpecOptions } from "../node/compile-file.js";
 import { CANNOT_WRITE, CallError, cannotWrite } from "../node/errors.js";
@@ -34,35 +62,7 @@ import {
 } from "../node/resource-limits.js";
 import { compileTest, findTests, type SkippedFile } from "../node/tested-configs.js";
 import { readWithin } from "../node/text-memory.js";
-import { describeUnfinishedTest } from "../report/advice/unfinished-test.js";
-import { listExpectedBounds } from "../report/expected-result.js";
-import { formatCutReason, formatTimeLimit, joinWords } from "../report/phrases.js";
-import { sanitize } from "../report/printable-text.js";
-import {
-  acceptingTextOf,
-  applyStrict,
-  joinTestRemarks,
-  listTestRemarks,
-  listUnaccepted,
-} from "../report/remarks/of-tests.js";
-import { shownCountsOf } from "../report/remarks/renumbering.js";
-import { formatMemoryBoundLines } from "../report/steps/memory-bound.js";
-import { formatMisfit } from "../report/steps/run-verdict.js";
-import type { Style } from "../report/style.js";
-import {
-  formatJunit,
-  formatName,
-  formatOutcome,
-  formatSummary,
-  formatTestJson,
-  formatUnexpectedHistories,
-  isJunit,
-  measureNames,
-  type SkippedTest,
-  type TestOutcome,
-} from "../report/test-results.js";
-import { formatUndecided } from "../report/verdict/undecided.js";
-import { isStepsModel } from "../steps/model.js";
+import { languageOf } from "../speed/language.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import type { Shard } from "./option-values.js";
 import { longTestPrinter, showPhase } from "./progress.js";

@@ -1,6 +1,6 @@
 import type { Command } from "commander";
-import { type TypedOption, useOptions } from "../base/advised-command.js";
-import { languageOfFile } from "../engine/language.js";
+import { type TypedOption, useOptions } from "../core/base/advised-command.js";
+import { languageOfFile } from "../core/contracts/language.js";
 
 /* Chooses the user's options that an advised command repeats: all that it takes, except those listed here. */
 

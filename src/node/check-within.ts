@@ -1,10 +1,10 @@
-import { check } from "../agenda/check.js";
-import { CallError, exceedsMemory } from "../base/call-error.js";
 import type { Listeners } from "../check/options/session.js";
 import type { InternalOptions } from "../check/options.js";
 import { undecidedResult } from "../check/undecided-result.js";
-import type { Outline } from "../engine/outline.js";
-import type { CheckResult } from "../engine/result.js";
+import { CallError, exceedsMemory } from "../core/base/call-error.js";
+import type { Outline } from "../core/contracts/outline.js";
+import type { CheckResult } from "../core/contracts/result.js";
+import { check } from "../features/assembly/check.js";
 import { unsupported } from "./compile-file.js";
 import { huntInThreads } from "./hunt/in-threads.js";
 import { Machine, type Resources } from "./resource-limits.js";

@@ -1,8 +1,8 @@
 import { closeSync, openSync, readSync, statSync, writeSync } from "node:fs";
 import { Packr } from "msgpackr";
-import { migrateResult } from "../engine/remarks/migration.js";
-import type { CheckResult } from "../engine/result.js";
-import type { Checkpoint, SearchHead, Snapshot } from "../search/packed/checkpoint.js";
+import { migrateResult } from "../check/remarks/migration.js";
+import type { CheckResult } from "../core/contracts/result.js";
+import type { Checkpoint, SearchHead, Snapshot } from "../speed/search/packed/checkpoint.js";
 import {
   type CallError,
   damagedCheckpoint,

@@ -1,7 +1,7 @@
 import { constants, existsSync, mkdirSync, readlinkSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
-import { quoteForShell } from "../base/advised-command.js";
-import { limits } from "../base/limits.js";
+import { quoteForShell } from "../core/base/advised-command.js";
+import { limits } from "../core/base/limits.js";
 import type { DataHost, WriteMode } from "../tla/core.js";
 import { withOpenFile, writeFully } from "./atomic-write.js";
 import { attempt } from "./attempt.js";

@@ -1,4 +1,4 @@
-import { asMisreading, type Diagnostic, hintText, joinCode, suggestionHint } from "../base/diagnostic.js";
+import { asMisreading, type Diagnostic, hintText, joinCode, suggestionHint } from "../core/base/diagnostic.js";
 import type { DataHost } from "../tla/core.js";
 import { callError } from "./errors.js";
 

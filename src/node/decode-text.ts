@@ -6,7 +6,7 @@
  */
 import { isAscii } from "node:buffer";
 import { getBOMEncoding } from "@exodus/bytes/encoding-lite.js";
-import { UNDECODABLE } from "../base/source.js";
+import { UNDECODABLE } from "../core/base/source.js";
 import { attempt } from "./attempt.js";
 import { notText } from "./errors.js";
 

@@ -1,11 +1,11 @@
-import { formatCommand } from "../base/advised-command.js";
-import { INVALID_BOUNDS, KINDS_OF_BOUNDS } from "../base/bounds.js";
-import { CallError, callError, FILE_NOT_FOUND } from "../base/call-error.js";
-import { type Diagnostic, didYouMean, hintText, joinCode } from "../base/diagnostic.js";
-import { NOT_UTF8 } from "../base/source.js";
-import { suggest } from "../base/suggest.js";
-import { languageOfFile } from "../engine/language.js";
-import type { LanguageName } from "../engine/result.js";
+import { formatCommand } from "../core/base/advised-command.js";
+import { INVALID_BOUNDS, KINDS_OF_BOUNDS } from "../core/base/bounds.js";
+import { CallError, callError, FILE_NOT_FOUND } from "../core/base/call-error.js";
+import { type Diagnostic, didYouMean, hintText, joinCode } from "../core/base/diagnostic.js";
+import { NOT_UTF8 } from "../core/base/source.js";
+import { suggest } from "../core/base/suggest.js";
+import { languageOfFile } from "../core/contracts/language.js";
+import type { LanguageName } from "../core/contracts/result.js";
 
 /* Errors about files and the command line: E07xx. */
 

@@ -12,11 +12,11 @@ import {
   statSync,
 } from "node:fs";
 import { basename, dirname, isAbsolute, join, normalize, relative, resolve, sep } from "node:path";
-import { limits } from "../base/limits.js";
-import { UNDECODABLE } from "../base/source.js";
-import type { Read } from "../base/sources/read-log.js";
-import { suggest } from "../base/suggest.js";
-import { languageOfFile } from "../engine/language.js";
+import { limits } from "../core/base/limits.js";
+import { UNDECODABLE } from "../core/base/source.js";
+import type { Read } from "../core/base/sources/read-log.js";
+import { suggest } from "../core/base/suggest.js";
+import { languageOfFile } from "../core/contracts/language.js";
 import { followLinks, isOpenAs, type ReplaceOptions, replaceFile, writeFully } from "./atomic-write.js";
 import { attempt } from "./attempt.js";
 import { decodeLoosely, isBinary, isValid, REPLACEMENT, refuseInvalid } from "./decode-text.js";

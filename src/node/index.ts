@@ -7,7 +7,7 @@
  * const { result, report } = await checkFile("bakery.steps", { workers: 2 });
  */
 
-export type { ClaimProof, ListedProof as ProofResult } from "../prove/result.js";
+export type { ClaimProof, ListedProof as ProofResult } from "../tools/prove/result.js";
 export {
   type CheckedFile,
   type CheckFileOptions,

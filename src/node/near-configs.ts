@@ -1,7 +1,7 @@
 /* Recognises TLA+ configurations that are not found under their names, like `Count.cfg.txt`. */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, parse, resolve } from "node:path";
-import { limits } from "../base/limits.js";
+import { limits } from "../core/base/limits.js";
 import { attempt } from "./attempt.js";
 import { decodeLoosely } from "./decode-text.js";
 import { filesBeside, hasEnding, withActualEnding } from "./file-names.js";

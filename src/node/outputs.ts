@@ -1,5 +1,5 @@
 import { readSync, statSync } from "node:fs";
-import { beginsAsSpec, specOfPart } from "../steps/syntax/references.js";
+import { beginsAsSpec, specOfPart } from "../core/language/syntax/references.js";
 import { followLinks, withOpenFile } from "./atomic-write.js";
 import { attempt } from "./attempt.js";
 import { decodeLoosely } from "./decode-text.js";

@@ -1,9 +1,9 @@
-import type { TypedOption } from "../base/advised-command.js";
-import type { Diagnostic } from "../base/diagnostic.js";
-import type { ProverOptions } from "../prove/options.js";
-import type { ProofInput } from "../prove/problem.js";
-import type { ProofProgress, ProofResult } from "../prove/result.js";
+import type { TypedOption } from "../core/base/advised-command.js";
+import type { Diagnostic } from "../core/base/diagnostic.js";
 import type { SpecInput } from "../tla/core.js";
+import type { ProverOptions } from "../tools/prove/options.js";
+import type { ProofInput } from "../tools/prove/problem.js";
+import type { ProofProgress, ProofResult } from "../tools/prove/result.js";
 
 /** The data with which the thread of a proof starts. Further jobs are messages. */
 export interface ProofJob {

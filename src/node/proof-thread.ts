@@ -1,10 +1,10 @@
 import { once } from "node:events";
 import { parentPort, workerData } from "node:worker_threads";
-import { useOptions } from "../base/advised-command.js";
-import { isAccepted } from "../prove/acceptance.js";
-import { ProofRefused } from "../prove/problem.js";
-import { prove } from "../prove/prove.js";
-import type { ProofProgress } from "../prove/result.js";
+import { useOptions } from "../core/base/advised-command.js";
+import { isAccepted } from "../tools/prove/acceptance.js";
+import { ProofRefused } from "../tools/prove/problem.js";
+import { prove } from "../tools/prove/prove.js";
+import type { ProofProgress } from "../tools/prove/result.js";
 import { collectGarbage } from "./heap-watch.js";
 import type { ProofAnswer, ProofJob, ProofMessage } from "./proof-messages.js";
 import { loadZ3 } from "./z3.js";
@@ -25,7 +25,7 @@ async function answer({ input, options, startTime, isTrial, typed = [] }: ProofJ
   const onProgress = (progress: ProofProgress): void => send({ kind: "progress", progress });
   const run =
     "config" in input
-      ? (await import("../prove/tla/prove-tla.js")).proveTla.bind(undefined, input)
+      ? (await import("../tools/prove/tla/prove-tla.js")).proveTla.bind(undefined, input)
       : prove.bind(undefined, input);
   const spentSeconds = (Date.now() - startTime) / 1000;
   try {

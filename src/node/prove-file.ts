@@ -1,7 +1,7 @@
+import { withListedRemarks } from "../check/report/remarks/remarks.js";
+import { plain } from "../core/report/style.js";
 import type { Diagnostic, Source } from "../index.js";
-import type { ListedProof, ProofProgress, ProofResult } from "../prove/result.js";
-import { withListedRemarks } from "../report/remarks/remarks.js";
-import { plain } from "../report/style.js";
+import type { ListedProof, ProofProgress, ProofResult } from "../tools/prove/result.js";
 import { CHECK_RULES, type Rule, refuseInvalid, SPEC_RULES, SpecError } from "./check-file.js";
 import { compileAnyFile, type SpecOptions } from "./compile-file.js";
 import type { ThreadProofOptions } from "./prove-in-thread.js";
@@ -51,7 +51,7 @@ export async function proveFile(path: string, options: ProveFileOptions = {}): P
   const { model, diagnostics } = compilation;
   if (model === undefined) throw new SpecError(diagnostics, compilation.source);
   const { proveVersions } = await import("./prove-versions.js");
-  const { formatProof } = await import("../prove/report/text.js");
+  const { formatProof } = await import("../tools/prove/report/text.js");
   const onProgress = (now: ProofProgress) => options.onProgress?.({ ...now, result: toListedProof(now.result) });
   const proved = await proveVersions(compilation, { ...options, onProgress });
   const [{ result }, { source }] = [proved, proved.compilation];

@@ -1,10 +1,10 @@
 import { decide } from "../check/decide/decide.js";
 import type { Decided, Decision } from "../check/decide/decision.js";
-import type { Outline } from "../engine/outline.js";
-import { DEFAULT_PROOF_SECONDS } from "../prove/options.js";
-import { seeksOnlyLemmas } from "../prove/report/partial-result.js";
-import type { ProofProgress, ProofResult } from "../prove/result.js";
-import { PROOFS } from "../prove/ways.js";
+import type { Outline } from "../core/contracts/outline.js";
+import { DEFAULT_PROOF_SECONDS } from "../tools/prove/options.js";
+import { seeksOnlyLemmas } from "../tools/prove/report/partial-result.js";
+import type { ProofProgress, ProofResult } from "../tools/prove/result.js";
+import { PROOFS } from "../tools/prove/ways.js";
 import type { FileCompilation } from "./compile-file.js";
 import { proveInThread, type SerialProofOptions } from "./prove-in-thread.js";
 

@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
-import { listOptions, type OptionChanges } from "../base/advised-command.js";
 import type { CheckOptions } from "../check/options.js";
-import { languageOfFile } from "../engine/language.js";
+import { listOptions, type OptionChanges } from "../core/base/advised-command.js";
+import { languageOfFile } from "../core/contracts/language.js";
 import type { OpenCheckpoint } from "./checkpoint-file.js";
 import type { SpecOptions } from "./compile-file.js";
 import { differentOptions } from "./errors.js";

@@ -1,12 +1,12 @@
 import { createHash } from "node:crypto";
 import { rmSync, statSync } from "node:fs";
 import { isResumable, isUnfinished } from "../check/outcome/unfinished.js";
-import { languageOfFile } from "../engine/language.js";
-import { undecidedCaveatOf } from "../engine/remarks/caveat.js";
-import type { CheckResult } from "../engine/result.js";
-import { sanitize } from "../report/printable-text.js";
-import type { CheckpointWriter, Snapshot } from "../search/packed/checkpoint.js";
-import { withoutAdditions } from "../steps/modules/sync.js";
+import { languageOfFile } from "../core/contracts/language.js";
+import { undecidedCaveatOf } from "../core/contracts/remarks/caveat.js";
+import type { CheckResult } from "../core/contracts/result.js";
+import { withoutAdditions } from "../core/language/modules/sync.js";
+import { sanitize } from "../core/report/printable-text.js";
+import type { CheckpointWriter, Snapshot } from "../speed/search/packed/checkpoint.js";
 import { attempt } from "./attempt.js";
 import { OpenCheckpoint, refuseForeignFile, saveCheckpoint, spareOf } from "./checkpoint-file.js";
 import { changedSpec, checkpointsUnsupported, otherSpec } from "./errors.js";

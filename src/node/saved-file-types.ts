@@ -1,10 +1,10 @@
 import { createRequire } from "node:module";
-import type { PlusCalChoice } from "../base/pluscal.js";
-import type { Origin, Span } from "../base/source.js";
-import type { StoredFile } from "../base/sources/read-log.js";
-import type { Count } from "../engine/datum.js";
-import type { StoredCheck } from "../engine/remarks/migration.js";
-import type { SearchHead } from "../search/packed/checkpoint.js";
+import type { StoredCheck } from "../check/remarks/migration.js";
+import type { PlusCalChoice } from "../core/base/pluscal.js";
+import type { Origin, Span } from "../core/base/source.js";
+import type { StoredFile } from "../core/base/sources/read-log.js";
+import type { Count } from "../core/contracts/datum.js";
+import type { SearchHead } from "../speed/search/packed/checkpoint.js";
 import type { SpecInput } from "../tla/core.js";
 
 /*

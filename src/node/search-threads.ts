@@ -1,7 +1,7 @@
 import { fstatSync } from "node:fs";
 import { Worker } from "node:worker_threads";
-import { MAX_STACK_ROOM } from "../base/limits.js";
-import { switchVariables } from "../base/shortcuts.js";
+import { MAX_STACK_ROOM } from "../core/base/limits.js";
+import { switchVariables } from "../core/base/shortcuts.js";
 import type { Threads } from "../index.js";
 import type { ThreadSetup } from "../threads.js";
 import { attempt } from "./attempt.js";

@@ -1,20 +1,20 @@
 /* Finds and compiles the TLA+ configurations of `everystep test`. */
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { basename, dirname, join, parse, resolve } from "node:path";
-import { type ChosenModel, UNKNOWN_TLA_CLAIM } from "../base/claims.js";
+import { expectsOnlyProofs } from "../check/expectations.js";
+import { type ChosenModel, UNKNOWN_TLA_CLAIM } from "../core/base/claims.js";
 import {
   findExpectation,
   hasExpectations,
   namedModuleIn,
   parseExpectations,
   wrongExpectation,
-} from "../base/config-expectations.js";
-import { suggestionHint } from "../base/diagnostic.js";
-import { Source } from "../base/source.js";
-import { expectsOnlyProofs } from "../check/expectations.js";
-import { languageOfFile } from "../engine/language.js";
-import type { Outline } from "../engine/outline.js";
-import { loadTla } from "../languages.js";
+} from "../core/base/config-expectations.js";
+import { suggestionHint } from "../core/base/diagnostic.js";
+import { Source } from "../core/base/source.js";
+import { languageOfFile } from "../core/contracts/language.js";
+import type { Outline } from "../core/contracts/outline.js";
+import { loadTla } from "../features/assembly/languages.js";
 import type { FileCompilation, SpecOptions } from "./compile-file.js";
 import { callError, noSpecs } from "./errors.js";
 import { hasEnding, withActualEnding } from "./file-names.js";

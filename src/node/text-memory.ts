@@ -1,10 +1,10 @@
 import { getHeapStatistics } from "node:v8";
-import { CallError, callError, DATA_EXCEEDS_MEMORY, SPEC_EXCEEDS_MEMORY } from "../base/call-error.js";
-import type { Diagnostic } from "../base/diagnostic.js";
 import { MemoryWatch } from "../check/memory-watch.js";
-import { languageOfFile } from "../engine/language.js";
-import { formatSize } from "../report/phrases.js";
-import { fitsWithoutGarbage } from "../search/storage/garbage.js";
+import { CallError, callError, DATA_EXCEEDS_MEMORY, SPEC_EXCEEDS_MEMORY } from "../core/base/call-error.js";
+import type { Diagnostic } from "../core/base/diagnostic.js";
+import { languageOfFile } from "../core/contracts/language.js";
+import { formatSize } from "../core/report/phrases.js";
+import { fitsWithoutGarbage } from "../speed/search/storage/garbage.js";
 import { defaultMemory } from "./free-memory.js";
 import { collectGarbage, isHeapExhausted } from "./heap-watch.js";
 

@@ -1,8 +1,8 @@
-import type { Datum } from "../engine/datum.js";
-import type { CheckResult } from "../engine/result.js";
-import { loadTla } from "../languages.js";
-import { hasForm } from "../report/plain-data.js";
-import { LITERAL, mapData } from "../report/sharing/replace.js";
+import { LITERAL, mapData } from "../check/report/sharing/replace.js";
+import type { Datum } from "../core/contracts/datum.js";
+import type { CheckResult } from "../core/contracts/result.js";
+import { hasForm } from "../core/report/plain-data.js";
+import { loadTla } from "../features/assembly/languages.js";
 import type { Run } from "./saved-run.js";
 
 /** Returns a run or a compilation without the variables of `--env` that its model does not read. */

@@ -2,8 +2,8 @@
 
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import type { Solver } from "../prove/solver/session.js";
-import { instantiate, solverOf, type Z3Instance } from "../prove/solver/z3-instance.js";
+import type { Solver } from "../tools/prove/solver/session.js";
+import { instantiate, solverOf, type Z3Instance } from "../tools/prove/solver/z3-instance.js";
 import { attempt } from "./attempt.js";
 
 async function load(): Promise<Solver | undefined> {

@@ -1,4 +1,4 @@
-import type { Span } from "../base/source.js";
+import type { Span } from "../core/base/source.js";
 import type { BinaryOperator, Expr, Name, Parameter, UnaryOperator } from "./core.js";
 
 /** Returns functions that make expressions which the text does not have. All get this span. */

@@ -1,13 +1,18 @@
-import { CallError } from "../base/call-error.js";
-import { parseSets } from "../base/config-expectations.js";
-import { isError } from "../base/diagnostic.js";
-import { present } from "../base/present.js";
-import { Source } from "../base/source.js";
-import { locateDiagnostic } from "../base/sources/locate.js";
-import { type Combination, combinationError, listCombinations, type Refused } from "../engine/language/combinations.js";
-import { notationOf } from "../engine/notation.js";
-import type { Gap } from "../engine/remarks/gap.js";
-import { catchFault } from "../engine/transition-system.js";
+import { CallError } from "../core/base/call-error.js";
+import { parseSets } from "../core/base/config-expectations.js";
+import { isError } from "../core/base/diagnostic.js";
+import { present } from "../core/base/present.js";
+import { Source } from "../core/base/source.js";
+import { locateDiagnostic } from "../core/base/sources/locate.js";
+import {
+  type Combination,
+  combinationError,
+  listCombinations,
+  type Refused,
+} from "../core/contracts/language/combinations.js";
+import { notationOf } from "../core/contracts/notation.js";
+import type { Gap } from "../core/contracts/remarks/gap.js";
+import { catchFault } from "../core/contracts/transition-system.js";
 import type { CompileTlaOptions, ListingOptions, TlaCompilation } from "./compile.js";
 import { constantHooks } from "./engine/orbits.js";
 import { datumCode } from "./engine/query.js";

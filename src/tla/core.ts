@@ -1,8 +1,8 @@
-import type { Diagnostic } from "../base/diagnostic.js";
-import type { OldValueNote, PlusCalChoice, PlusCalUsed } from "../base/pluscal.js";
-import type { Source, Span } from "../base/source.js";
-import type { SpecData } from "../base/spec-data.js";
-import type { Gap } from "../engine/remarks/gap.js";
+import type { Diagnostic } from "../core/base/diagnostic.js";
+import type { OldValueNote, PlusCalChoice, PlusCalUsed } from "../core/base/pluscal.js";
+import type { Source, Span } from "../core/base/source.js";
+import type { SpecData } from "../core/base/spec-data.js";
+import type { Gap } from "../core/contracts/remarks/gap.js";
 
 /*
  * A root module with its configuration, after names are resolved. Each use of a name points to its declaration, so the

@@ -1,5 +1,5 @@
-import { DEFAULT_CONFIG } from "../base/default-config.js";
-import { type Diagnostic, isError } from "../base/diagnostic.js";
+import { DEFAULT_CONFIG } from "../core/base/default-config.js";
+import { type Diagnostic, isError } from "../core/base/diagnostic.js";
 import type { Definition } from "./core.js";
 import { isRefinement, isUsedIn, writtenConjuncts } from "./engine/notes/conjuncts.js";
 import { guessValues, namesIn } from "./engine/notes/constant-values.js";

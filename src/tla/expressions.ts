@@ -1,5 +1,5 @@
 /* Walks and tests of resolved expressions. They read only the tree, and evaluate nothing. */
-import { closureOf } from "../base/closure.js";
+import { closureOf } from "../core/base/closure.js";
 import type { Binder, Declaration, Expr, Named, Parameter } from "./core.js";
 
 /** Returns the expressions directly inside one, without the bodies of the definitions that it names. */

@@ -1,6 +1,6 @@
-import { present } from "../base/present.js";
-import type { HostEvaluator, HostedInstance } from "../engine/abi/hosted.js";
-import type { Drawing } from "../engine/draws.js";
+import { present } from "../core/base/present.js";
+import type { Drawing } from "../core/contracts/draws.js";
+import type { HostEvaluator, HostedInstance } from "../speed/abi/hosted.js";
 import type { Spec } from "./core.js";
 import type { MachineOptions } from "./engine/machine.js";
 import { graphProgram } from "./packed/graph.js";

@@ -2,11 +2,11 @@
  * If a PlusCal algorithm and its translation differ, and nothing says which is meant, a model is compiled twice: with
  * the translation in the file, and with a new one. check/decide/decide.ts joins the verdicts.
  */
-import { type Diagnostic, warning } from "../base/diagnostic.js";
-import type { Renewed } from "../base/pluscal.js";
-import { present } from "../base/present.js";
-import { isInside } from "../base/source.js";
-import { locateDiagnostic } from "../base/sources/locate.js";
+import { type Diagnostic, warning } from "../core/base/diagnostic.js";
+import type { Renewed } from "../core/base/pluscal.js";
+import { present } from "../core/base/present.js";
+import { isInside } from "../core/base/source.js";
+import { locateDiagnostic } from "../core/base/sources/locate.js";
 import type { TlaCompilation } from "./compile.js";
 import { describeMissing } from "./modules/constants.js";
 import { codes } from "./modules/problems.js";

@@ -1,6 +1,6 @@
-import type { CallError } from "../base/call-error.js";
-import type { Language } from "../engine/abi/language.js";
-import type { ClaimOutline, Outline } from "../engine/outline.js";
+import type { CallError } from "../core/base/call-error.js";
+import type { ClaimOutline, Outline } from "../core/contracts/outline.js";
+import type { Language } from "../speed/language.js";
 import type { Named, Spec } from "./core.js";
 
 /** Returns the outline of a spec whose data does not fit into memory. It evaluates nothing. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/present.js";
+import { present } from "../../src/core/base/present.js";
+import { compileTla } from "../../src/features/assembly/tla/index.js";
 import { check, compile } from "../../src/index.js";
-import { compileTla } from "../../src/languages/tla/index.js";
 
 /* Obeys the hints of the compilers on specs with a bug. The bug stays visible, or the hint names the assumption. */
 

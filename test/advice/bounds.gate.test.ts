@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { present } from "../../src/base/present.js";
+import { adviseOnSize, suggestOnSize } from "../../src/check/report/advice/large-search.js";
+import { applyRepair } from "../../src/check/report/advice/suggestion.js";
+import { describeGrowth } from "../../src/check/report/remarks/coverage.js";
 import { parseBounds } from "../../src/cli/option-values.js";
-import { isAccepted } from "../../src/prove/acceptance.js";
-import { adviseOnSize, suggestOnSize } from "../../src/report/advice/large-search.js";
-import { applyRepair } from "../../src/report/advice/suggestion.js";
-import { describeGrowth } from "../../src/report/remarks/coverage.js";
-import { compile } from "../../src/steps/compile.js";
+import { present } from "../../src/core/base/present.js";
+import { check } from "../../src/features/assembly/check.js";
+import { compile } from "../../src/features/assembly/steps/compile.js";
+import { isAccepted } from "../../src/tools/prove/acceptance.js";
 import { modelOf } from "../support/spec.js";
 import { interruptAt } from "./next-step.js";
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { endVariant } from "../../src/doubts/false-ends/false-ends.js";
-import { applyEdits } from "../../src/engine/crash-caveat.js";
+import { applyEdits } from "../../src/core/contracts/crash-caveat.js";
+import { endVariant } from "../../src/features/doubts/false-ends/false-ends.js";
 import { modelOf } from "../support/spec.js";
 import { ATOMIC, BUGS, CODE, COUNTER, checkText, listEnds } from "./false-ends.js";
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { strictStatusOf } from "../../src/check/report/remarks/levels.js";
 import type { CheckOptions } from "../../src/index.js";
-import { strictStatusOf } from "../../src/report/remarks/levels.js";
 import { BUGS, CODE, checkText, listEnds } from "./false-ends.js";
 
 describe.each(Object.entries(BUGS))("%s", (_, [buggy, [wrong, right]]) => {

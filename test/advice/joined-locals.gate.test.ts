@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { present } from "../../src/base/present.js";
-import { applyEdits } from "../../src/engine/crash-caveat.js";
+import { present } from "../../src/core/base/present.js";
+import { applyEdits } from "../../src/core/contracts/crash-caveat.js";
 import { type CheckOptions, check } from "../../src/index.js";
 import { byGroup } from "../support/remarks.js";
 import { useSmallBatches } from "../support/small-batches.js";

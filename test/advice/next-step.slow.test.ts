@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { present } from "../../src/base/present.js";
+import { describeUnfinishedTest } from "../../src/check/report/advice/unfinished-test.js";
 import { compareModel } from "../../src/check/test-answer.js";
-import { describeUnfinishedTest } from "../../src/report/advice/unfinished-test.js";
-import { plain } from "../../src/report/style.js";
+import { present } from "../../src/core/base/present.js";
+import { plain } from "../../src/core/report/style.js";
+import { check } from "../../src/features/assembly/check.js";
 import { formatVerdictLines } from "../support/reports.js";
 import { modelOf } from "../support/spec.js";
 import { interruptAt, rounds } from "./next-step.js";

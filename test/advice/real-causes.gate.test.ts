@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { present } from "../../src/base/present.js";
 import { listUnmet } from "../../src/check/expectations.js";
 import type { CheckOptions } from "../../src/check/options.js";
-import type { Outline } from "../../src/engine/outline.js";
-import { type CompileTlaOptions, compileTla } from "../../src/languages/tla/index.js";
-import { listAdvice } from "../../src/report/advice/after-check.js";
-import { applyRepair } from "../../src/report/advice/suggestion.js";
-import { selectionOf } from "../../src/report/formats/format-result.js";
-import { strictStatusOfCheck } from "../../src/report/strict.js";
-import { plain } from "../../src/report/style.js";
+import { listAdvice } from "../../src/check/report/advice/after-check.js";
+import { applyRepair } from "../../src/check/report/advice/suggestion.js";
+import { selectionOf } from "../../src/check/report/formats/format-result.js";
+import { strictStatusOfCheck } from "../../src/check/report/strict.js";
+import { present } from "../../src/core/base/present.js";
+import type { Outline } from "../../src/core/contracts/outline.js";
+import { plain } from "../../src/core/report/style.js";
+import { check } from "../../src/features/assembly/check.js";
+import { type CompileTlaOptions, compileTla } from "../../src/features/assembly/tla/index.js";
 import { formatCheck } from "../support/reports.js";
 import { modelOf } from "../support/spec.js";
 

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { present } from "../../src/base/present.js";
+import { strictStatusOfCheck } from "../../src/check/report/strict.js";
+import { present } from "../../src/core/base/present.js";
+import { plain } from "../../src/core/report/style.js";
+import { check } from "../../src/features/assembly/check.js";
 import { compile } from "../../src/index.js";
-import { strictStatusOfCheck } from "../../src/report/strict.js";
-import { plain } from "../../src/report/style.js";
 import { formatHeadline } from "../support/reports.js";
 
 const HEAD = `spec Keys

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/present.js";
-import { adviseOnSize } from "../../src/report/advice/large-search.js";
-import { compile } from "../../src/steps/compile.js";
-import { checked, failing } from "../steps/time/support.js";
+import { adviseOnSize } from "../../src/check/report/advice/large-search.js";
+import { present } from "../../src/core/base/present.js";
+import { compile } from "../../src/features/assembly/steps/compile.js";
+import { checked, failing } from "../features/time/support.js";
 import { modelOf } from "../support/spec.js";
 
 /** Returns the pieces of code in the hint of the only error. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { present } from "../../src/base/present.js";
-import { listRemarks } from "../../src/engine/remark.js";
-import { compileTla } from "../../src/languages/tla/index.js";
+import { present } from "../../src/core/base/present.js";
+import { listRemarks } from "../../src/core/contracts/remark.js";
+import { check } from "../../src/features/assembly/check.js";
+import { compileTla } from "../../src/features/assembly/tla/index.js";
 
 /* Hints on TLA+ modules. Each module has a bug, which shows once the hint is obeyed. */
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
 import { simulate } from "../../src/check/simulation/simulate.js";
+import { check } from "../../src/features/assembly/check.js";
 import { modelOf } from "../support/spec.js";
 
 const specWith = (formula: string) =>

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { NO_PLACE } from "../../src/engine/note.js";
-import type { Outline } from "../../src/engine/outline.js";
-import { remarkOn } from "../../src/engine/remark.js";
-import type { Doubt, Question } from "../../src/engine/remarks/doubt.js";
-import { steps } from "../../src/languages.js";
+import { NO_PLACE } from "../../src/core/contracts/note.js";
+import type { Outline } from "../../src/core/contracts/outline.js";
+import { remarkOn } from "../../src/core/contracts/remark.js";
+import type { Doubt, Question } from "../../src/core/contracts/remarks/doubt.js";
+import { check } from "../../src/features/assembly/check.js";
+import { steps } from "../../src/features/assembly/languages.js";
 import { modelOf } from "../support/spec.js";
 
 const counter = (limit: number) =>

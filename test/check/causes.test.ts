@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { causeOf } from "../../src/base/cause.js";
-import { present } from "../../src/base/present.js";
-import { isUnrefutedInside } from "../../src/check/outcome/grant-holds.js";
-import { compileTla } from "../../src/languages/tla/index.js";
-import { statusOfRefusal } from "../../src/languages/tla/internal.js";
-import { compile } from "../../src/steps/compile.js";
+import { causeOf } from "../../src/core/base/cause.js";
+import { present } from "../../src/core/base/present.js";
+import { isUnrefutedInside } from "../../src/core/verdict/grant-holds.js";
+import { check } from "../../src/features/assembly/check.js";
+import { compile } from "../../src/features/assembly/steps/compile.js";
+import { compileTla } from "../../src/features/assembly/tla/index.js";
+import { statusOfRefusal } from "../../src/features/assembly/tla/internal.js";
 
 function compileWith(formula: string, config: string) {
   const text = `---- MODULE M ----

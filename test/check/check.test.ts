@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { CheckOptions, Progress } from "../../src/check/options.js";
-import { findingOn } from "../../src/engine/finding.js";
-import type { CheckResult } from "../../src/engine/result.js";
+import { findingOn } from "../../src/core/contracts/finding.js";
+import type { CheckResult } from "../../src/core/contracts/result.js";
 import { checkWith } from "../support/check-with.js";
 import { useCountingClock } from "../support/clock.js";
 import { type DrawnModel, engineOf, modelOf } from "../support/engine.js";

@@ -1,11 +1,11 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import type { CallError } from "../../src/base/call-error.js";
-import { hasExpectations, parseExpectations } from "../../src/base/config-expectations.js";
-import { present } from "../../src/base/present.js";
-import { Source } from "../../src/base/source.js";
 import { compareConfig, expectsOneFailure } from "../../src/check/config-test.js";
+import type { CallError } from "../../src/core/base/call-error.js";
+import { hasExpectations, parseExpectations } from "../../src/core/base/config-expectations.js";
+import { present } from "../../src/core/base/present.js";
+import { Source } from "../../src/core/base/source.js";
+import { check } from "../../src/features/assembly/check.js";
 import { readSpec } from "../../src/node/files.js";
 import { compileTest } from "../../src/node/tested-configs.js";
 import { folderWith } from "../cli/specs.js";

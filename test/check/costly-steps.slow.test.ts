@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { languageOf } from "../../src/engine/abi/language.js";
-import type { EngineFactory } from "../../src/engine/engine.js";
+import type { EngineFactory } from "../../src/core/contracts/engine.js";
 import { check, createStepper, simulate } from "../../src/index.js";
+import { languageOf } from "../../src/speed/language.js";
 import { checkWith } from "../support/check-with.js";
 import { modelOf } from "../support/spec.js";
 

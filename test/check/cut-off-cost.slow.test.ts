@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { present } from "../../src/base/present.js";
-import { compileTla } from "../../src/languages/tla/index.js";
-import { formatProfile } from "../../src/report/profile.js";
-import { plain } from "../../src/report/style.js";
+import { formatProfile } from "../../src/check/report/profile.js";
+import { present } from "../../src/core/base/present.js";
+import { plain } from "../../src/core/report/style.js";
+import { compileTla } from "../../src/features/assembly/tla/index.js";
 import { checkThenWalk } from "../support/random-runs.js";
 
 function history(invariant: string) {

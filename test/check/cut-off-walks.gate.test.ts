@@ -1,10 +1,10 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { present } from "../../src/base/present.js";
 import type { InternalOptions, Progress } from "../../src/check/options.js";
+import { present } from "../../src/core/base/present.js";
+import { plain } from "../../src/core/report/style.js";
+import { check } from "../../src/features/assembly/check.js";
 import { formatReport } from "../../src/index.js";
-import { plain } from "../../src/report/style.js";
-import type { Snapshot } from "../../src/search/packed/checkpoint.js";
+import type { Snapshot } from "../../src/speed/search/packed/checkpoint.js";
 import { restored, type Saved } from "../support/checkpoints.js";
 import { checkThenWalk } from "../support/random-runs.js";
 import { byGroup } from "../support/remarks.js";

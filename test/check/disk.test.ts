@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { CompiledSearch } from "../../src/check/compiled-search.js";
 import type { Search } from "../../src/check/search.js";
+import { interpret } from "../../src/core/interpreter/engine.js";
+import { programOf } from "../../src/core/interpreter/semantics/program.js";
 import { compile } from "../../src/index.js";
-import { DiskError } from "../../src/search/storage/disk.js";
-import { interpret } from "../../src/steps/engine.js";
-import { compileModel } from "../../src/typed/compiler/compile.js";
-import { programOf } from "../../src/typed/interpreter/semantics/program.js";
+import { compileModel } from "../../src/speed/compiler/compile.js";
+import { DiskError } from "../../src/speed/search/storage/disk.js";
 import { checkWith } from "../support/check-with.js";
 
 /* What a search has put on disk, and cannot be read any more when the search is done. */

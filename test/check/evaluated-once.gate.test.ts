@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { interpretedWork } from "../../src/core/interpreter/semantics/work.js";
 import { type CheckResult, check } from "../../src/index.js";
-import { FunctionContext } from "../../src/typed/compiler/context/function-context.js";
-import { interpretedWork } from "../../src/typed/interpreter/semantics/work.js";
+import { FunctionContext } from "../../src/speed/compiler/context/function-context.js";
 import { byGroup } from "../support/remarks.js";
 import { modelOf } from "../support/spec.js";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { compareExpectations } from "../../src/check/expectations.js";
-import type { Expectation } from "../../src/typed/ir/ir.js";
+import type { Expectation } from "../../src/core/model/ir.js";
 import { checkWith } from "../support/check-with.js";
 import { type DrawnModel, engineOf, modelOf } from "../support/engine.js";
 

@@ -1,11 +1,11 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { present } from "../../src/base/present.js";
 import { checkWithCaveats } from "../../src/check/caveats.js";
 import { searchToEnd } from "../../src/check/check-claims.js";
 import { type Check, splitOptions } from "../../src/check/options.js";
-import { withoutNeedlessLabels } from "../../src/doubts/shared/needed-labels.js";
-import { findUndoneChanges } from "../../src/doubts/unseen-changes/undone-changes.js";
-import type { Model } from "../../src/steps/model.js";
+import { present } from "../../src/core/base/present.js";
+import type { Model } from "../../src/core/language/model.js";
+import { findUndoneChanges } from "../../src/features/doubts/unseen-changes/undone-changes.js";
+import { withoutNeedlessLabels } from "../../src/features/shared/doubts/needed-labels.js";
 import { compileSpec } from "../support/models.js";
 import { byGroup } from "../support/remarks.js";
 import { modelOf } from "../support/spec.js";

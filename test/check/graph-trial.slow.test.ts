@@ -2,9 +2,9 @@ import { readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
 import { checkClaims } from "../../src/check/check-claims.js";
 import type { InternalOptions } from "../../src/check/options.js";
+import { tooLarge } from "../../src/core/contracts/language/unsupported-error.js";
 import { check } from "../../src/index.js";
-import { Module } from "../../src/wasm/module-builder.js";
-import { tooLarge } from "../../src/wasm/unsupported.js";
+import { Module } from "../../src/speed/wasm/module-builder.js";
 import { modelOf } from "../support/spec.js";
 
 afterEach(() => vi.restoreAllMocks());

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/present.js";
-import type { Outline } from "../../src/engine/outline.js";
-import { subjectOf } from "../../src/engine/remark.js";
+import { present } from "../../src/core/base/present.js";
+import type { Outline } from "../../src/core/contracts/outline.js";
+import { subjectOf } from "../../src/core/contracts/remark.js";
+import { compileTla } from "../../src/features/assembly/tla/index.js";
 import { check } from "../../src/index.js";
-import { compileTla } from "../../src/languages/tla/index.js";
 import { byGroup } from "../support/remarks.js";
 import { modelOf } from "../support/spec.js";
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { interpret } from "../../src/core/interpreter/engine.js";
 import { type CheckOptions, type ClaimResult, check, compile, type InductionProgress } from "../../src/index.js";
-import { interpret } from "../../src/steps/engine.js";
 import { textOf } from "../support/models.js";
 import { useSmallBatches } from "../support/small-batches.js";
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { present } from "../../src/base/present.js";
-import type { CheckResult } from "../../src/engine/result.js";
-import { compileTla } from "../../src/languages/tla/index.js";
-import { formatClaimLines } from "../../src/report/claims.js";
-import { plain } from "../../src/report/style.js";
+import { formatClaimLines } from "../../src/check/report/claims.js";
+import { present } from "../../src/core/base/present.js";
+import type { CheckResult } from "../../src/core/contracts/result.js";
+import { plain } from "../../src/core/report/style.js";
+import { check } from "../../src/features/assembly/check.js";
+import { compileTla } from "../../src/features/assembly/tla/index.js";
 import { byGroup } from "../support/remarks.js";
 import { modelOf } from "../support/spec.js";
 

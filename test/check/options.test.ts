@@ -1,9 +1,9 @@
 import { expect, expectTypeOf, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
 import type { REQUEST_NAMES, Request } from "../../src/check/options/request.js";
 import type { ROLE_NAMES, Role } from "../../src/check/options/role.js";
 import type { Session } from "../../src/check/options/session.js";
 import { type Changes, type InternalOptions, type Options, splitOptions } from "../../src/check/options.js";
+import { check } from "../../src/features/assembly/check.js";
 import { modelOf } from "../support/spec.js";
 
 type FunctionsIn<T> = { [K in keyof T]-?: NonNullable<T[K]> extends (...all: never[]) => unknown ? K : never }[keyof T];

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { check } from "../../src/agenda/check.js";
 import type { CheckOptions } from "../../src/check/options.js";
-import type { Choices } from "../../src/engine/result.js";
-import { formatStep } from "../../src/report/step.js";
+import type { Choices } from "../../src/core/contracts/result.js";
+import { formatStep } from "../../src/core/report/step.js";
+import { check } from "../../src/features/assembly/check.js";
 import { modelOf } from "../support/spec.js";
 
 const checked = (text: string, options: CheckOptions = {}) => check(modelOf(text), { why: true, ...options });

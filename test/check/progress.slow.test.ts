@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { present } from "../../src/base/present.js";
 import type { InternalOptions } from "../../src/check/options.js";
-import type { Outline } from "../../src/engine/outline.js";
+import { present } from "../../src/core/base/present.js";
+import type { Outline } from "../../src/core/contracts/outline.js";
+import { check } from "../../src/features/assembly/check.js";
 import { compile, formatReport, type Progress } from "../../src/index.js";
 import { useCountingClock } from "../support/clock.js";
 import { byGroup } from "../support/remarks.js";

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { present } from "../../src/base/present.js";
 import { simulate } from "../../src/check/simulation/simulate.js";
-import { compileTla } from "../../src/languages/tla/index.js";
-import { compile } from "../../src/steps/compile.js";
+import { present } from "../../src/core/base/present.js";
+import { compile } from "../../src/features/assembly/steps/compile.js";
+import { compileTla } from "../../src/features/assembly/tla/index.js";
 import { checkThenWalk } from "../support/random-runs.js";
 import { modelOf } from "../support/spec.js";
 

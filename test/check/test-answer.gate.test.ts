@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { seekEndlessRun } from "../../src/agenda/ending/endless-run.js";
-import { prepareWalkers } from "../../src/agenda/runs/walks.js";
-import { present } from "../../src/base/present.js";
+import { prepareWalkers } from "../../src/check/agenda/walks.js";
+import { describeUnfinishedTest } from "../../src/check/report/advice/unfinished-test.js";
 import { finish } from "../../src/check/simulation/simulate.js";
 import { acceptsAnyTrace, compareModel } from "../../src/check/test-answer.js";
-import type { CheckResult } from "../../src/engine/result.js";
-import { compileTla } from "../../src/languages/tla/index.js";
-import { describeUnfinishedTest } from "../../src/report/advice/unfinished-test.js";
+import { present } from "../../src/core/base/present.js";
+import type { CheckResult } from "../../src/core/contracts/result.js";
+import { check } from "../../src/features/assembly/check.js";
+import { compileTla } from "../../src/features/assembly/tla/index.js";
+import { seekEndlessRun } from "../../src/features/shared/endless-run.js";
 import { modelOf } from "../support/spec.js";
 import { test } from "./test-answer.js";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { seekEndlessRun } from "../../src/agenda/ending/endless-run.js";
-import { prepareWalkers } from "../../src/agenda/runs/walks.js";
+import { prepareWalkers } from "../../src/check/agenda/walks.js";
 import { finish } from "../../src/check/simulation/simulate.js";
+import { seekEndlessRun } from "../../src/features/shared/endless-run.js";
 import { modelOf } from "../support/spec.js";
 import { test } from "./test-answer.js";
 

@@ -1,7 +1,7 @@
-import { check } from "../../src/agenda/check.js";
-import { present } from "../../src/base/present.js";
 import type { InternalOptions } from "../../src/check/options.js";
 import { compareModel } from "../../src/check/test-answer.js";
+import { present } from "../../src/core/base/present.js";
+import { check } from "../../src/features/assembly/check.js";
 import { modelOf } from "../support/spec.js";
 
 export async function test(text: string, more: InternalOptions = {}) {

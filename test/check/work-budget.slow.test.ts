@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
 import { checkClaims } from "../../src/check/check-claims.js";
+import { check } from "../../src/features/assembly/check.js";
 import { modelOf } from "../support/spec.js";
 import { modelOf as moduleOf } from "../tla/packed/modules.js";
 

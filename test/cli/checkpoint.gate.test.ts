@@ -5,7 +5,7 @@ import { OpenCheckpoint, saveCheckpoint } from "../../src/node/checkpoint-file.j
 import { type CheckFlags, restoreFlags, specPathOf } from "../../src/node/result-options.js";
 import { CheckpointSaver, openResumableCheck } from "../../src/node/resumable-check.js";
 import type { CheckSettings } from "../../src/node/saved-file-types.js";
-import type { SearchHead } from "../../src/search/packed/checkpoint.js";
+import type { SearchHead } from "../../src/speed/search/packed/checkpoint.js";
 import { temporaryFolder } from "../support/files.js";
 
 const search: SearchHead = {

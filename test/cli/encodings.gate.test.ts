@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { UNDECODABLE } from "../../src/base/source.js";
+import { UNDECODABLE } from "../../src/core/base/source.js";
 import { decodeForEditing, decodeStream } from "../../src/node/decode-text.js";
 import { readSpec, readText } from "../../src/node/files.js";
 import { builtCommand, everystep } from "../support/command.js";

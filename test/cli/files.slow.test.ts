@@ -1,7 +1,7 @@
 import { chmodSync, mkdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, type TestContext } from "vitest";
-import { limits } from "../../src/base/limits.js";
+import { limits } from "../../src/core/base/limits.js";
 import { createFileReader } from "../../src/node/files.js";
 import { builtCommand, everystep, run } from "../support/command.js";
 import { folderWith, light } from "./specs.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { RETRY_STEPS } from "../check/hangs/seek.js";
+import { RETRY_STEPS } from "../features/hunt/hangs/seek.js";
 import { everystep } from "../support/command.js";
 import { violations } from "../support/schema.js";
 import { folderWith } from "./specs.js";

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { limits } from "../../src/base/limits.js";
+import { limits } from "../../src/core/base/limits.js";
 import { createLanguageService } from "../../src/index.js";
 import { everystep } from "../support/command.js";
 import { folderWith } from "./specs.js";
 
 /*
  * Both sides of each limit of the language: a check that ends with its verdict, and one more of what is counted. Tests of
- * the other limits are in files.slow.test.ts (sizes of files), memory.slow.test.ts (threads) and search/packed/search.slow.test.ts
+ * the other limits are in files.slow.test.ts (sizes of files), memory.slow.test.ts (threads) and speed/search/packed/search.slow.test.ts
  * (states).
  */
 

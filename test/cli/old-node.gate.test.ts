@@ -1,6 +1,6 @@
 import { crc32 } from "node:zlib";
 import { expect, it } from "vitest";
-import { computeCrc32 } from "../../src/base/crc32.js";
+import { computeCrc32 } from "../../src/core/base/crc32.js";
 import { builtCommand, run } from "../support/command.js";
 
 function checkAs(version: string, runtime = "node") {

@@ -2,9 +2,9 @@ import { appendFileSync, chmodSync, readFileSync, statSync, symlinkSync, writeFi
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { FollowedSpec } from "../../src/cli/explorer-spec.js";
+import { fetchTexts } from "../../src/core/language/syntax/spec-graph.js";
+import { compile } from "../../src/features/assembly/steps/compile.js";
 import { tlcHost } from "../../src/node/data-files.js";
-import { compile } from "../../src/steps/compile.js";
-import { fetchTexts } from "../../src/steps/syntax/spec-graph.js";
 import { expectRefused, FILES, PART, runIn, WRITING } from "./outputs.js";
 import { folderWith } from "./specs.js";
 

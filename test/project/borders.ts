@@ -1,5 +1,5 @@
 /*
- * The borders that no import may cross. For example, a file of `src/report/` may import `src/check/`, but not
+ * The borders that no import may cross. For example, a file of `src/check/report/` may import `src/check/`, but not
  * `src/cli/`. Within a top folder, only the borders that guard soundness count. Paths are below `src/`, except those of
  * `explorer/` and `editors/`. docs/internals/README.md has the map.
  */

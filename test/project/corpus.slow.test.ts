@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { present } from "../../src/base/present.js";
 import { listUnmet, unreducedOptions } from "../../src/check/expectations.js";
+import { applyStrict, listTestRemarks, listUnaccepted } from "../../src/check/report/remarks/of-tests.js";
+import { shownCountsOf } from "../../src/check/report/remarks/renumbering.js";
+import { present } from "../../src/core/base/present.js";
+import type { Model } from "../../src/core/language/model.js";
 import { type CheckOptions, type CheckResult, check } from "../../src/index.js";
-import { applyStrict, listTestRemarks, listUnaccepted } from "../../src/report/remarks/of-tests.js";
-import { shownCountsOf } from "../../src/report/remarks/renumbering.js";
-import type { Model } from "../../src/steps/model.js";
 import { projectFiles } from "../support/files.js";
 import { compileSpec, textOf, WITH_DEEP_BUGS } from "../support/models.js";
 import { byGroup } from "../support/remarks.js";

@@ -8,7 +8,12 @@ import { read } from "./pages.js";
  * functions and methods. `check(model, options: CheckOptions)` admits `CheckOptions`, but not the types of its members.
  */
 
-const ENTRIES = ["src/index.ts", "src/node/index.ts", "src/languages/tla/index.ts", "src/conformance/index.ts"];
+const ENTRIES = [
+  "src/index.ts",
+  "src/node/index.ts",
+  "src/features/assembly/tla/index.ts",
+  "src/node/conformance/index.ts",
+];
 const PAGES = ["docs/api.md", "docs/embedding.md", "docs/testing.md"];
 
 interface Export {

@@ -63,8 +63,7 @@ describe("the repository", () => {
   });
 
   it("uses nothing new in browsers or inside VS Code that explorer/polyfills.ts lacks", () => {
-    const hosted =
-      /^(src\/(?!cli\/|conformance\/|node\/)|explorer\/(?!test\/)|website\/.*browser|editors\/vscode\/src)/;
+    const hosted = /^(src\/(?!cli\/|node\/)|explorer\/(?!test\/)|website\/.*browser|editors\/vscode\/src)/;
     const sources = files.filter((path) => hosted.test(path));
     expect(matches(/\.toArray\(/, sources)).not.toEqual([]);
     const builtIns = /Error\.isError|\.(to|from|setFrom)(Base64|Hex)\(|JSON\.(isRaw|raw)JSON|Float16|f16round/;
@@ -90,7 +89,9 @@ describe("the repository", () => {
       [...text.matchAll(/`((?:src|test|specs|examples|docs|bench|grammar|scripts|explorer|editors)\/[\w./-]+)`/g)]
         .map(([, path = ""]) => path)
         .filter((path) => !existsSync(join(root, path)));
-    expect(missing("`src/steps/compile.ts`, `src/steps/`, `src/nowhere.ts`")).toEqual(["src/nowhere.ts"]);
+    expect(missing("`src/features/assembly/steps/compile.ts`, `src/core/language/`, `src/nowhere.ts`")).toEqual([
+      "src/nowhere.ts",
+    ]);
     const pages = files.filter((path) => /^(README\.md|docs\/(?!errors\/).*\.md)$/.test(path));
     expect(pages.flatMap((path) => missing(readFileSync(join(root, path), "utf8")))).toEqual([]);
   });

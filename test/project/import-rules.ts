@@ -2,7 +2,7 @@ import { BORDERS, LAYERS } from "./borders.js";
 
 /* Finds the imports of a file, and checks them against the borders. */
 
-/** One import: the file (`src/typed/ir/ir.ts`), and what it names (`./visit.js`, `immutable`). */
+/** One import: the file (`src/core/model/ir.ts`), and what it names (`./visit.js`, `immutable`). */
 export interface Edge {
   readonly from: string;
   readonly to: string;
@@ -47,7 +47,8 @@ export function chainsTo(targets: RegExp, start: string, imports: (file: string)
 /** Why the import is forbidden; undefined if it is not. */
 export function forbidden({ from, to }: Edge): string | undefined {
   const path = resolved({ from, to });
-  if (from === "src/steps/compile.ts" && path === "src/languages.js") return undefined;
+  if (from === "src/features/assembly/steps/compile.ts" && path === "src/features/assembly/languages.js")
+    return undefined;
   const [own = "", other = ""] = [from, path ?? to].map((each) => each.replace(/^src\//, ""));
   const crossed = BORDERS.find((border) => border.from.test(own) && border.to.test(other));
   if (crossed !== undefined) return `${from} imports ${to}, but ${crossed.reason}`;

@@ -42,50 +42,50 @@ describe("imports", () => {
   });
 
   it.each([
-    ["src/base/source.ts", "../steps/syntax/ast.js"],
-    ["src/steps/syntax/parse.ts", "node:fs"],
-    ["src/engine/transition-system.ts", "../steps/engine.js"],
-    ["src/search/path.ts", "../typed/values/value.js"],
-    ["src/search/path.ts", "../typed/ir/ir.js"],
-    ["src/search/packed/batch.ts", "../../typed/compiler/steps/successors.js"],
-    ["src/typed/interpreter/calls.ts", "../compiler/layout/state-layout.js"],
-    ["src/typed/interpreter/semantics/deep/value.ts", "../../../compiler/compile.js"],
-    ["src/typed/compiler/steps/enabled.ts", "../../interpreter/calls.js"],
-    ["src/engine/result.ts", "../report/text.js"],
-    ["src/explore/stepper.ts", "../pictures/figures.js"],
-    ["src/report/text.ts", "../cli/main.js"],
-    ["src/report/text.ts", "node:process"],
-    ["src/report/text.ts", "everystep"],
-    ["src/steps/compile.ts", "../cli/main.js"],
-    ["src/cli/main.ts", "../../test/support/graph.js"],
+    ["src/core/base/source.ts", "../steps/syntax/ast.js"],
+    ["src/core/language/syntax/parse.ts", "node:fs"],
+    ["src/core/contracts/transition-system.ts", "../steps/engine.js"],
+    ["src/core/search/path.ts", "../typed/values/value.js"],
+    ["src/core/search/path.ts", "../typed/ir/ir.js"],
+    ["src/speed/search/packed/batch.ts", "../../typed/compiler/steps/successors.js"],
+    ["src/core/interpreter/calls.ts", "../compiler/layout/state-layout.js"],
+    ["src/core/interpreter/semantics/deep/value.ts", "../../../compiler/compile.js"],
+    ["src/speed/compiler/steps/enabled.ts", "../../interpreter/calls.js"],
+    ["src/core/contracts/result.ts", "../report/text.js"],
+    ["src/tools/stepping/stepper.ts", "../pictures/figures.js"],
+    ["src/check/report/text.ts", "../cli/main.js"],
+    ["src/check/report/text.ts", "node:process"],
+    ["src/check/report/text.ts", "everystep"],
+    ["src/features/assembly/steps/compile.ts", "../cli/main.js"],
+    ["src/cli/main.ts", "../support/graph.js"],
     ["src/elsewhere/new.ts", "../base/source.js"],
     ["src/new.ts", "./base/source.js"],
-    ["explorer/page/app.tsx", "../../src/agenda/check.js"],
-    ["explorer/table/grid.tsx", "../../src/languages.js"],
-    ["explorer/worker/check.ts", "../../src/languages/tla/index.js"],
+    ["explorer/page/app.tsx", "../../src/features/assembly/check.js"],
+    ["explorer/table/grid.tsx", "../../src/features/assembly/languages.js"],
+    ["explorer/worker/check.ts", "../../src/features/assembly/tla/index.js"],
     ["explorer/worker/check.ts", "node:fs"],
-    ["src/lab/grade.ts", "../check/decide/recall.js"],
-    ["src/agenda/check.ts", "../steps/language.js"],
+    ["src/tools/lab/grade.ts", "../check/decide/recall.js"],
+    ["src/features/assembly/check.ts", "../steps/language.js"],
     ["src/check/caveats.ts", "../agenda/work.js"],
-    ["src/pictures/text.ts", "../typed/values/value.js"],
-    ["src/conformance/run.ts", "../tla/core.js"],
-    ["src/typed/ir/ir.ts", "../../steps/syntax/ast.js"],
-    ["src/steps/language.ts", "../tla/core.js"],
+    ["src/tools/pictures/text.ts", "../typed/values/value.js"],
+    ["src/node/conformance/run.ts", "../tla/core.js"],
+    ["src/core/model/ir.ts", "../../steps/syntax/ast.js"],
+    ["src/features/assembly/steps/language.ts", "../tla/core.js"],
     ["src/tla/core.ts", "../steps/syntax/ast.js"],
-    ["src/steps/language.ts", "../doubts/of-steps.js"],
+    ["src/features/assembly/steps/language.ts", "../doubts/of-steps.js"],
     ["src/tla/hosted.ts", "../doubts/of-tla.js"],
     ["src/tla/compile.ts", "../languages/tla/language.js"],
-    ["src/doubts/crashes/proof.ts", "../../prove/problem.js"],
+    ["src/features/doubts/crashes/proof.ts", "../../prove/problem.js"],
   ])("%s may not import %s", (from, to) => {
     expect(forbidden({ from, to })).toContain(from);
   });
 
   it.each([
-    ["src/base/diagnostic.ts", "./source.js"],
-    ["src/steps/names/scope.ts", "../syntax/ast.js"],
-    ["src/search/visited-set.ts", "../engine/transition-system.js"],
-    ["src/typed/interpreter/semantics/sets.ts", "immutable"],
-    ["src/typed/compiler/layout/state-layout.ts", "../../values/value.js"],
+    ["src/core/base/diagnostic.ts", "./source.js"],
+    ["src/core/language/names/scope.ts", "../syntax/ast.js"],
+    ["src/core/search/visited-set.ts", "../engine/transition-system.js"],
+    ["src/core/interpreter/semantics/sets.ts", "immutable"],
+    ["src/speed/compiler/layout/state-layout.ts", "../../values/value.js"],
     ["src/cli/main.ts", "node:fs/promises"],
     ["src/cli/main.ts", "../index.js"],
     ["explorer/worker/check.ts", "everystep"],
@@ -113,13 +113,13 @@ describe("imports", () => {
 });
 
 describe("by any chain of imports", () => {
-  /** The compiler, and all searches that run its code. `search/storage/` also serves the reference search. */
+  /** The compiler, and all searches that run its code. `speed/search/storage/` also serves the reference search. */
   const compiler = /^src\/(wasm|typed\/compiler|tla\/(lower|packed)|search\/(?!storage\/)[\w-]+)\//;
   const reference = [
-    "src/steps/chain.ts",
-    "src/steps/engine.ts",
-    ...source.filter((path) => path.startsWith("src/typed/interpreter/")),
-    "src/search/breadth-first.ts",
+    "src/core/language/compile.ts",
+    "src/core/interpreter/engine.ts",
+    ...source.filter((path) => path.startsWith("src/core/interpreter/")),
+    "src/core/search/breadth-first.ts",
     "src/check/reference-search.ts",
   ];
 
@@ -133,12 +133,12 @@ describe("by any chain of imports", () => {
   const loaded = importsIn((file) => withoutTypeImports(read(file)));
 
   it("the reference interpreter and its search load nothing of the compiler", () => {
-    expect(reference).toContain("src/typed/interpreter/semantics/statements.ts");
+    expect(reference).toContain("src/core/interpreter/semantics/statements.ts");
     for (const file of reference) expect(chainsTo(compiler, file, loaded), file).toEqual([]);
   });
 
-  // A model has a `Language`, whose method `compile` returns a type of engine/abi/.
-  it("they name none of its types, except that engine/abi/ names those of wasm/", () => {
+  // A model has a `Language`, whose method `compile` returns a type of speed/abi/.
+  it("they name none of its types, except that speed/abi/ names those of wasm/", () => {
     const isOfAbi = (chain: string) => /src\/engine\/abi\/\S+ → src\/wasm\/\S+$/.test(chain);
     const chains = reference.flatMap((file) => chainsTo(compiler, file, named));
     expect(chains.filter((chain) => !isOfAbi(chain))).toEqual([]);
@@ -151,7 +151,7 @@ describe("by any chain of imports", () => {
     const heuristics = /^src\/prove\/(find|samples|vocabulary|refute|sizes|progress(?!\/rule\b))\//;
     expect(trusted.length).toBeGreaterThan(20);
     expect(trusted.flatMap((file) => chainsTo(heuristics, file, named))).toEqual([]);
-    expect(chainsTo(heuristics, "src/prove/prove.ts", named)).not.toEqual([]);
+    expect(chainsTo(heuristics, "src/tools/prove/prove.ts", named)).not.toEqual([]);
   });
 
   it("the oracles of the sweeps reach nothing of src/", () => {
@@ -161,23 +161,26 @@ describe("by any chain of imports", () => {
   });
 
   it("the doubts of one language load nothing of the other, and their words no engine", () => {
-    expect(chainsTo(/^src\/(tla|prove)\//, "src/doubts/of-steps.ts", loaded)).toEqual([]);
-    expect(chainsTo(/^src\/(steps|prove)\//, "src/doubts/of-tla.ts", loaded)).toEqual([]);
-    expect(chainsTo(/^src\/(?!base\/|doubts\/[\w-]+\/words)/, "src/doubts/words.ts", loaded)).toEqual([]);
+    expect(chainsTo(/^src\/(tla|prove)\//, "src/features/assembly/steps/doubts.ts", loaded)).toEqual([]);
+    expect(chainsTo(/^src\/(steps|prove)\//, "src/features/assembly/tla/doubts.ts", loaded)).toEqual([]);
+    expect(chainsTo(/^src\/(?!base\/|doubts\/[\w-]+\/words)/, "src/check/report/doubt-words/index.ts", loaded)).toEqual(
+      [],
+    );
   });
 
   it("only the command `conform` can start a tested program", () => {
     const sources = files.filter((path) => /^(src|explorer|editors)\//.test(path));
     const importersOf = (target: string) => sources.filter((file) => loaded(file).includes(target));
-    expect(importersOf("src/conformance/child.ts")).toEqual(["src/conformance/program-driver.ts"]);
-    expect(importersOf("src/conformance/program-driver.ts")).toEqual(["src/conformance/check-program.ts"]);
-    expect(importersOf("src/conformance/check-program.ts")).toEqual(["src/cli/conformance.ts"]);
+    expect(importersOf("src/node/conformance/child.ts")).toEqual(["src/node/conformance/program-driver.ts"]);
+    expect(importersOf("src/node/conformance/program-driver.ts")).toEqual(["src/node/conformance/check-program.ts"]);
+    expect(importersOf("src/node/conformance/check-program.ts")).toEqual(["src/cli/conformance.ts"]);
     expect(importersOf("src/cli/conformance.ts")).toEqual(["src/cli/conformance-commands.ts"]);
   });
 
   it("a whole check does load the compiler", () => {
-    const chain = "src/steps/compile.ts → src/languages.ts → src/steps/language.ts → src/typed/compiler/compile.ts";
-    expect(chainsTo(compiler, "src/steps/compile.ts", loaded)).toContain(chain);
+    const chain =
+      "src/features/assembly/steps/compile.ts → src/features/assembly/languages.ts → src/features/assembly/steps/language.ts → src/speed/compiler/compile.ts";
+    expect(chainsTo(compiler, "src/features/assembly/steps/compile.ts", loaded)).toContain(chain);
   });
 
   it("a file is loaded unless the whole statement is about types", () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { type Limit, limits } from "../../src/base/limits.js";
+import { type Limit, limits } from "../../src/core/base/limits.js";
 import { root } from "../support/command.js";
 
 /* `-u` writes the table of docs/limits/sizes.md. */

@@ -1,8 +1,8 @@
 import { posix } from "node:path";
 import { describe, expect, it } from "vitest";
 import { picturesOf } from "../../scripts/manual/blocks.mjs";
-import { declaredModels } from "../../src/steps/syntax/declared-models.js";
-import { declaredRuns } from "../../src/steps/syntax/declared-runs.js";
+import { declaredModels } from "../../src/core/language/syntax/declared-models.js";
+import { declaredRuns } from "../../src/core/language/syntax/declared-runs.js";
 import { placeOf, readContents } from "../../website/manual/contents.js";
 import { projectFiles } from "../support/files.js";
 import { linksOf, read, readProse } from "./pages.js";

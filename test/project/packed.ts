@@ -84,10 +84,10 @@ export function describePackage(clone: string, releases: readonly string[], exam
       const folders = ["dist", "docs", "examples", "grammar", "skills", "specs"];
       expect([...tops].sort()).toEqual(["CHANGELOG.md", "LICENSE", "README.md", "package.json", ...folders].sort());
       expect(paths).toContain("skills/everystep/SKILL.md");
-      expect(paths).toContain("dist/steps/syntax/generated/everystep.ohm-bundle.js");
+      expect(paths).toContain("dist/core/language/syntax/generated/everystep.ohm-bundle.js");
       expect(paths.filter((path) => path.includes(".cache"))).toEqual([]);
       expect.soft(packed[0].unpackedSize, "unpacked bytes").toBeLessThan(25_000_000);
-      const library = readFileSync(join(clone, "dist/prove/check/obligations.js"), "utf8");
+      const library = readFileSync(join(clone, "dist/tools/prove/check/obligations.js"), "utf8");
       expect(library, "local names").toContain("function casesOf(formula,step)");
       write("package.json", '{ "private": true, "type": "module" }\n');
       succeed(context, elsewhere, "npm", "install", ...fromCache, join(elsewhere, packed[0].filename));

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { formatJson } from "../../src/check/report/formats/json.js";
 import { check, compile } from "../../src/index.js";
 import { createFileReader } from "../../src/node/files.js";
 import { loadRun, saveRun } from "../../src/node/saved-run.js";
-import { formatJson } from "../../src/report/formats/json.js";
 import { root, run } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 import { violations } from "../support/schema.js";

@@ -10,7 +10,7 @@ needs(...(Object.keys(STAGES) as Stage[]));
 const copy = projectCopy(afterAll);
 // Other tests write and delete these files meanwhile.
 const filter = (path: string): boolean => !/\.cache|shrunk/.test(path.slice(root.length));
-for (const folder of ["dist", ".modules", "src/steps/syntax/generated"])
+for (const folder of ["dist", ".modules", "src/core/language/syntax/generated"])
   cpSync(join(root, folder), join(copy, folder), { recursive: true, filter });
 symlinkSync(join(root, "node_modules"), join(copy, "node_modules"), "junction");
 
@@ -40,7 +40,7 @@ describe("the build", () => {
     ["specs/bakery.steps", "explorer manual"],
     ["explorer/theme.css", "explorer manual page"],
     ["src/cli/check.ts", "command declarations library modules"],
-    ["src/liveness/scc.ts", "command declarations explorer library modules page"],
+    ["src/check/liveness/scc.ts", "command declarations explorer library modules page"],
     ["src/node/saved-file-types.ts", "command declarations library modules validators"],
     ["scripts/trim.mjs", Object.keys(STAGES).sort().join(" ")],
     ["explorer/test/serve.ts", "nothing"],
@@ -55,7 +55,7 @@ describe("the build", () => {
   });
 
   test("replaces a deleted output", () => {
-    edit("dist/agenda/check.js", () => undefined);
+    edit("dist/features/assembly/check.js", () => undefined);
     expect(outdated()).toBe("library");
   });
 
@@ -105,11 +105,11 @@ describe("npm run dev", () => {
   });
 
   test("names the place of a syntax error, and runs no old code", () => {
-    edit("src/liveness/scc.ts", (text) => `const = 1;\n${text}`);
+    edit("src/check/liveness/scc.ts", (text) => `const = 1;\n${text}`);
     expect(dev("--version")).toEqual({
       status: 1,
       stdout: "",
-      stderr: expect.stringContaining("src/liveness/scc.ts:1"),
+      stderr: expect.stringContaining("src/check/liveness/scc.ts:1"),
     });
   });
 
@@ -121,14 +121,14 @@ describe("npm run dev", () => {
 
 test("npm run coverage lists what did not run, also within a line", () => {
   const sign = "export function sign(x: number): number {\n  if (x < 0) return -1;\n  return 1;\n}\n";
-  edit("src/liveness/sign.ts", () => sign);
+  edit("src/check/liveness/sign.ts", () => sign);
   edit(
-    "test/liveness/sign.test.ts",
+    "test/check/liveness/sign.test.ts",
     () => `import { test } from "vitest";
-      import { sign } from "../../src/liveness/sign.js";
+      import { sign } from "../../../src/check/liveness/sign.js";
       test("sign", () => void sign(1));`,
   );
   expect(node("scripts/coverage.mjs", "liveness/sign").stdout).toMatch(/ 0\.0 % +\d+ {2}src\/tla\/evaluate\/\n/);
   const listing = readFileSync(join(copy, "coverage/unexecuted.txt"), "utf8");
-  expect(listing.match(/^src\/liveness\/sign.*/gm)).toEqual(["src/liveness/sign.ts:2:14: return -1;"]);
+  expect(listing.match(/^src\/check\/liveness\/sign.*/gm)).toEqual(["src/check/liveness/sign.ts:2:14: return -1;"]);
 });

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { present } from "../../src/base/present.js";
+import { present } from "../../src/core/base/present.js";
 import { textOf } from "../support/models.js";
 import { importedFiles, withoutComments } from "./import-rules.js";
 
@@ -24,7 +24,7 @@ it("the page shows at most eight calls from the command to the search, and no fo
   expect(folders.filter((folder, at) => folder !== folders[at - 1])).toEqual(["cli", "node", "agenda", "check"]);
 });
 
-const ordinaryCase = { name: "checkAllStates", path: "src/agenda/check.ts" };
+const ordinaryCase = { name: "checkAllStates", path: "src/features/assembly/check.ts" };
 
 it("check takes the ordinary case first, and then hunts and bounds", () => {
   const text = textOfFunction({ ...ordinaryCase, name: "check" });
@@ -51,12 +51,12 @@ const toStart = [
 const toReference = [
   { name: "startReference", path: "src/check/choose-engine.ts" },
   { name: "ReferenceSearch", path: "src/check/reference-search.ts" },
-  { name: "BreadthFirst", path: "src/search/breadth-first.ts" },
+  { name: "BreadthFirst", path: "src/core/search/breadth-first.ts" },
 ];
 const toCompiled = [
   { name: "startCompiled", path: "src/check/choose-engine.ts" },
   { name: "CompiledSearch", path: "src/check/compiled-search.ts" },
-  { name: "PackedSearch", path: "src/search/packed/search.ts" },
+  { name: "PackedSearch", path: "src/speed/search/packed/search.ts" },
 ];
 
 it.each([[toReference], [toCompiled]])("the names lead on from runSearch to the breadth-first search: %#", (rest) => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { present } from "../../src/base/present.js";
-import { findUnrelated } from "../../src/doubts/unrelated-names/doubt.js";
-import { isIndependent, stepsOf } from "../../src/typed/compiler/steps/independence.js";
+import { present } from "../../src/core/base/present.js";
+import { check } from "../../src/features/assembly/check.js";
+import { findUnrelated } from "../../src/features/doubts/unrelated-names/doubt.js";
+import { isIndependent, stepsOf } from "../../src/speed/compiler/steps/independence.js";
 import { modelOf } from "../support/spec.js";
 
 const engines = ["reference", "generated"] as const;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { widthOf } from "../../src/typed/compiler/layout/value-encoding.js";
+import { widthOf } from "../../src/speed/compiler/layout/value-encoding.js";
 import { expectOutcome, outcomeOf } from "../support/outcome.js";
 
 describe("the greatest number of a range has a bit", () => {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { check, compile } from "../../src/index.js";
-import { Problem } from "../../src/prove/problem.js";
-import { dischargedIn } from "../prove/oracles.js";
-import { testSolver } from "../prove/support.js";
+import { Problem } from "../../src/tools/prove/problem.js";
 import { modelOf } from "../support/spec.js";
+import { dischargedIn } from "../tools/prove/oracles.js";
+import { testSolver } from "../tools/prove/support.js";
 
 const HEAD = "spec T\nvar n: int = 0\n";
 const solver = await testSolver();

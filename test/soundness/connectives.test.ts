@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { present } from "../../src/base/present.js";
+import { present } from "../../src/core/base/present.js";
+import { compileTla } from "../../src/features/assembly/tla/index.js";
 import { type CheckResult, check, compile } from "../../src/index.js";
-import { compileTla } from "../../src/languages/tla/index.js";
 import { modelOf } from "../support/spec.js";
 
 /* x counts 0, 1, 2, 0 for ever. So each temporal formula is true or false, and the connectives have truth tables. */

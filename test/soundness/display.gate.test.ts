@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { present } from "../../src/base/present.js";
+import { present } from "../../src/core/base/present.js";
+import { interpret } from "../../src/core/interpreter/engine.js";
 import { check, compile } from "../../src/index.js";
-import { interpret } from "../../src/steps/engine.js";
 import { modelOf } from "../support/spec.js";
 
 /* A metamorphic relation: an expression that is only displayed changes no verdict, wherever it stands. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { present } from "../../src/base/present.js";
-import { type Coverage, grantHolds } from "../../src/check/outcome/grant-holds.js";
+import { present } from "../../src/core/base/present.js";
+import { type Coverage, grantHolds } from "../../src/core/verdict/grant-holds.js";
 import { check, compareExpectations } from "../../src/index.js";
 import { modelOf } from "../support/spec.js";
 

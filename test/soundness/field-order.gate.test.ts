@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
-import { present } from "../../src/base/present.js";
-import { Source } from "../../src/base/source.js";
+import { present } from "../../src/core/base/present.js";
+import { Source } from "../../src/core/base/source.js";
+import { interpret } from "../../src/core/interpreter/engine.js";
+import type { Model } from "../../src/core/language/model.js";
+import { stepTo } from "../../src/core/search/path.js";
 import { check, compile, stateGraph } from "../../src/index.js";
-import { gradeAnswer } from "../../src/lab/grade.js";
-import { readLab } from "../../src/lab/read-lab.js";
-import { specSubject } from "../../src/mutate/subject.js";
-import { stepTo } from "../../src/search/path.js";
-import { interpret } from "../../src/steps/engine.js";
-import type { Model } from "../../src/steps/model.js";
-import { verdict } from "../conformance/support.js";
+import { gradeAnswer } from "../../src/tools/lab/grade.js";
+import { readLab } from "../../src/tools/lab/read-lab.js";
+import { specSubject } from "../../src/tools/mutate/subject.js";
+import { verdict } from "../node/conformance/support.js";
 
 /* The first record in a spec sets the order of its fields. No tool that changes the text may change that order. */
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { findUnrelated } from "../../src/doubts/unrelated-names/doubt.js";
+import { findUnrelated } from "../../src/features/doubts/unrelated-names/doubt.js";
 import { modelOf } from "../support/spec.js";
 
 /* With `--strict`, a wrong finding is a wrong failure. */

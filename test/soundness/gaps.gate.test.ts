@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { present } from "../../src/base/present.js";
-import type { CheckResult } from "../../src/engine/result.js";
-import { compileTla } from "../../src/languages/tla/index.js";
-import { compile } from "../../src/steps/compile.js";
+import { present } from "../../src/core/base/present.js";
+import type { CheckResult } from "../../src/core/contracts/result.js";
+import { check } from "../../src/features/assembly/check.js";
+import { compile } from "../../src/features/assembly/steps/compile.js";
+import { compileTla } from "../../src/features/assembly/tla/index.js";
 import type { CompileTlaOptions } from "../../src/tla/compile.js";
 
 /* A claim holds only if the input was read as it is written, and the search has covered all but what a bound excludes. */

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { present } from "../../src/base/present.js";
-import { lengthOf } from "../../src/check/outcome/trace.js";
-import { hasRemark } from "../../src/engine/remark.js";
-import { adviseOnSize } from "../../src/report/advice/large-search.js";
+import { adviseOnSize } from "../../src/check/report/advice/large-search.js";
+import { present } from "../../src/core/base/present.js";
+import { hasRemark } from "../../src/core/contracts/remark.js";
+import { lengthOf } from "../../src/core/verdict/trace.js";
+import { check } from "../../src/features/assembly/check.js";
 import { checkBoth, modelOf, statuses } from "../tla/packed/modules.js";
 import { accepting, ENDLESS, retry, SAFE, SMALL } from "./inexact-views.js";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
+import { check } from "../../src/features/assembly/check.js";
 import { folderWith } from "../cli/specs.js";
 import { everystep, needs } from "../support/command.js";
 import { modelOf } from "../tla/packed/modules.js";

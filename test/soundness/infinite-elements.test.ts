@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { present } from "../../src/base/present.js";
-import { compileTla } from "../../src/languages/tla/index.js";
+import { present } from "../../src/core/base/present.js";
+import { check } from "../../src/features/assembly/check.js";
+import { compileTla } from "../../src/features/assembly/tla/index.js";
 import { requireShortcuts } from "../support/shortcuts.js";
 
 /* Infinite elements sort by their ids, which a restart or a scratch heap would change. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { present } from "../../src/base/present.js";
+import { present } from "../../src/core/base/present.js";
 import { check, compile } from "../../src/index.js";
 import { modelOf } from "../support/spec.js";
 

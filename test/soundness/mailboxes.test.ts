@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
-import { listFindings } from "../../src/engine/remarks/caveat.js";
+import { adviseOnSize } from "../../src/check/report/advice/large-search.js";
+import { listFindings } from "../../src/core/contracts/remarks/caveat.js";
 import { type CheckOptions, type CheckResult, check, formatReport } from "../../src/index.js";
-import { adviseOnSize } from "../../src/report/advice/large-search.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../support/spec.js";
 import { randomRing } from "./random-mailboxes.js";

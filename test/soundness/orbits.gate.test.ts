@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { BreadthFirst } from "../../src/search/breadth-first.js";
-import { interpret } from "../../src/steps/engine.js";
+import { interpret } from "../../src/core/interpreter/engine.js";
+import { BreadthFirst } from "../../src/core/search/breadth-first.js";
+import { check } from "../../src/features/assembly/check.js";
 import { haveSameRepresentatives, orbitOf } from "../support/orbits.js";
 import { expectOutcome } from "../support/outcome.js";
 import { useSmallBatches } from "../support/small-batches.js";

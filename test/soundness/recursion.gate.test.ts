@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { cyclicComponents } from "../../src/base/components.js";
-import { present } from "../../src/base/present.js";
+import { cyclicComponents } from "../../src/core/base/components.js";
+import { present } from "../../src/core/base/present.js";
+import { programOf } from "../../src/core/interpreter/semantics/program.js";
+import { AccessWalk } from "../../src/core/model/analysis/accesses.js";
+import { callGraphOf } from "../../src/core/model/analysis/call-graph.js";
 import { type CheckOptions, check } from "../../src/index.js";
-import { programOf } from "../../src/typed/interpreter/semantics/program.js";
-import { AccessWalk } from "../../src/typed/ir/analysis/accesses.js";
-import { callGraphOf } from "../../src/typed/ir/analysis/call-graph.js";
-import { isTotal } from "../../src/typed/symmetry/totality.js";
+import { isTotal } from "../../src/speed/symmetry/totality.js";
 import { modelOf } from "../support/spec.js";
 
 /* In most of these specs, what a shortcut must not miss is in `g`, which only a recursive call reaches. */

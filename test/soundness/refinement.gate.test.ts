@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { present } from "../../src/base/present.js";
+import { present } from "../../src/core/base/present.js";
 import { type CheckOptions, check, compile } from "../../src/index.js";
 import { refined, refinementVerdict as verdict } from "../support/refinement.js";
 import { useSmallBatches } from "../support/small-batches.js";

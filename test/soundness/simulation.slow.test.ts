@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
+import { hasNoInitialState } from "../../src/check/report/simulation.js";
 import { type SimulateOptions, simulate } from "../../src/check/simulation/simulate.js";
-import { hasNoInitialState } from "../../src/report/simulation.js";
-import { plain } from "../../src/report/style.js";
-import { CompiledWalker } from "../../src/search/walk/compiled-walker.js";
-import { Walk } from "../../src/search/walk/random-walk.js";
-import { walkCode } from "../../src/search/walk/walk-code.js";
-import { compileModel } from "../../src/typed/compiler/compile.js";
-import { programOf } from "../../src/typed/interpreter/semantics/program.js";
+import { programOf } from "../../src/core/interpreter/semantics/program.js";
+import { plain } from "../../src/core/report/style.js";
+import { compileModel } from "../../src/speed/compiler/compile.js";
+import { CompiledWalker } from "../../src/speed/search/walk/compiled-walker.js";
+import { Walk } from "../../src/speed/search/walk/random-walk.js";
+import { walkCode } from "../../src/speed/search/walk/walk-code.js";
 import { formatSimulation } from "../support/reports.js";
 import { modelOf } from "../support/spec.js";
 

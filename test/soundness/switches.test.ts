@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { check } from "../../src/agenda/check.js";
+import { Product } from "../../src/check/liveness/product.js";
 import { simulate } from "../../src/check/simulation/simulate.js";
-import { languageOf } from "../../src/engine/abi/language.js";
-import { Product } from "../../src/liveness/product.js";
+import { check } from "../../src/features/assembly/check.js";
+import { languageOf } from "../../src/speed/language.js";
 import { Memo } from "../../src/tla/memo/index.js";
 import { modelOf as stepsModel } from "../support/spec.js";
 import { modelOf } from "../tla/packed/modules.js";

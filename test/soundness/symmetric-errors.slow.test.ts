@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { hasRemark } from "../../src/engine/remark.js";
+import { hasRemark } from "../../src/core/contracts/remark.js";
+import { check } from "../../src/features/assembly/check.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../tla/packed/modules.js";
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { startSearch } from "../../src/check/choose-engine.js";
 import { splitOptions } from "../../src/check/options.js";
-import type { EngineFactory } from "../../src/engine/engine.js";
-import { interpret } from "../../src/steps/engine.js";
-import type { Model } from "../../src/steps/model.js";
-import type { State } from "../../src/typed/interpreter/semantics/frame.js";
+import type { EngineFactory } from "../../src/core/contracts/engine.js";
+import { interpret } from "../../src/core/interpreter/engine.js";
+import type { State } from "../../src/core/interpreter/semantics/frame.js";
+import type { Model } from "../../src/core/language/model.js";
 import { checkWith } from "../support/check-with.js";
 import { specOf } from "../support/outcome.js";
 import { modelOf } from "../support/spec.js";

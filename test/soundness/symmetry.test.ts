@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { present } from "../../src/base/present.js";
-import { compile } from "../../src/steps/compile.js";
-import { interpret } from "../../src/steps/engine.js";
-import type { Model } from "../../src/steps/model.js";
-import type { Expr } from "../../src/typed/ir/ir.js";
-import { isEquivariant } from "../../src/typed/symmetry/expression-order.js";
+import { present } from "../../src/core/base/present.js";
+import { interpret } from "../../src/core/interpreter/engine.js";
+import type { Model } from "../../src/core/language/model.js";
+import type { Expr } from "../../src/core/model/ir.js";
+import { check } from "../../src/features/assembly/check.js";
+import { compile } from "../../src/features/assembly/steps/compile.js";
+import { isEquivariant } from "../../src/speed/symmetry/expression-order.js";
 import { useSmallBatches } from "../support/small-batches.js";
 import { modelOf } from "../support/spec.js";
 

@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { present } from "../../src/base/present.js";
-import { languageOf } from "../../src/engine/abi/language.js";
+import { present } from "../../src/core/base/present.js";
+import { compileTla } from "../../src/features/assembly/tla/index.js";
 import { type CheckOptions, check } from "../../src/index.js";
-import { compileTla } from "../../src/languages/tla/index.js";
+import { languageOf } from "../../src/speed/language.js";
 import { byGroup } from "../support/remarks.js";
 
 function modelWith(bound: string, config = "INVARIANT Inv CONSTRAINT Bound") {

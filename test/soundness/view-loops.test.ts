@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { Product } from "../../src/liveness/product.js";
+import { Product } from "../../src/check/liveness/product.js";
+import { check } from "../../src/features/assembly/check.js";
 import { TRUSTED_VIEW } from "../tla/packed/modules.js";
 import { modelOf } from "../tla/random/compare-lowered.js";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { check } from "../../src/agenda/check.js";
+import { check } from "../../src/features/assembly/check.js";
 import type { TlaModel } from "../../src/tla/engine/model.js";
 import { inexactViewOf } from "../../src/tla/engine/views/exact-view.js";
 import { oneOf, seeded } from "../support/mutations.js";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { present } from "../../src/base/present.js";
+import { present } from "../../src/core/base/present.js";
+import { check } from "../../src/features/assembly/check.js";
 import type { TlaModel } from "../../src/tla/engine/model.js";
 import { inexactViewOf } from "../../src/tla/engine/views/exact-view.js";
 import { modelOf, statuses } from "../tla/packed/modules.js";

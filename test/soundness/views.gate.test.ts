@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { present } from "../../src/base/present.js";
-import type { Snapshot } from "../../src/search/packed/checkpoint.js";
+import { present } from "../../src/core/base/present.js";
+import { check } from "../../src/features/assembly/check.js";
+import type { Snapshot } from "../../src/speed/search/packed/checkpoint.js";
 import { restored, type Saved } from "../support/checkpoints.js";
 import { checkLocally, expectSameOnCluster } from "../support/same-on-cluster.js";
 import { useSmallBatches } from "../support/small-batches.js";

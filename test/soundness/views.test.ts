@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { check } from "../../src/agenda/check.js";
+import { check } from "../../src/features/assembly/check.js";
 import type { TlaModel } from "../../src/tla/engine/model.js";
 import { mayListViews } from "../../src/tla/engine/view.js";
 import { checkBoth, modelOf } from "../tla/packed/modules.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { present } from "../../src/base/present.js";
+import { present } from "../../src/core/base/present.js";
 import { compileSpec, modelsOf, specsIn } from "../support/models.js";
 import { checkLocally, expectSameOnCluster } from "../support/same-on-cluster.js";
 import { useSmallBatches } from "../support/small-batches.js";

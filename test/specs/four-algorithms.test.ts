@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import type { CompileOptions } from "../../src/steps/compilation.js";
+import type { CompileOptions } from "../../src/core/language/compilation.js";
+import { check } from "../../src/features/assembly/check.js";
 import { readerFor, textOf } from "../support/models.js";
 import { checkByReference } from "../support/reference-check.js";
 

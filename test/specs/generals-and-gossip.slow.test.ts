@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/present.js";
-import { textOf as wordsOf } from "../../src/explore/causality/participant-labels.js";
+import { present } from "../../src/core/base/present.js";
 import { check, compile } from "../../src/index.js";
+import { textOf as wordsOf } from "../../src/tools/stepping/causality/participant-labels.js";
 import { textOf } from "../support/models.js";
 
 type Constants = Readonly<Record<string, number>>;

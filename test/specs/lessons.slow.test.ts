@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { ALGORITHMS } from "../../explorer/algorithms.js";
 import { fencesOf, filesOf } from "../../scripts/manual/blocks.mjs";
-import { proofTable } from "../../src/prove/table/proof-table.js";
-import type { ProofTable } from "../../src/prove/table/result.js";
-import { AMPLE_SECONDS, testSolver } from "../prove/support.js";
+import { proofTable } from "../../src/tools/prove/table/proof-table.js";
+import type { ProofTable } from "../../src/tools/prove/table/result.js";
 import { projectFiles } from "../support/files.js";
 import { compileSpec, textOf } from "../support/models.js";
+import { AMPLE_SECONDS, testSolver } from "../tools/prove/support.js";
 
 const solver = await testSolver();
 const tableOf = (text: string, every: readonly string[] = []) =>

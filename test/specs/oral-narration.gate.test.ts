@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { present } from "../../src/base/present.js";
+import { formatTraceLines } from "../../src/check/report/trace.js";
+import { present } from "../../src/core/base/present.js";
+import { plain } from "../../src/core/report/style.js";
 import { check, compile } from "../../src/index.js";
-import { plain } from "../../src/report/style.js";
-import { formatTraceLines } from "../../src/report/trace.js";
 import { textOf } from "../support/models.js";
 
 const FILE = "specs/oral_messages.steps";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
+import type { CompileOptions } from "../../src/core/language/compilation.js";
 import { check, compile, formatReport } from "../../src/index.js";
-import type { CompileOptions } from "../../src/steps/compilation.js";
 import { textOf } from "../support/models.js";
 
 const exampleOf = (name: string): string => textOf(`examples/${name}.steps`);

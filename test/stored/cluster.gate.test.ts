@@ -1,8 +1,6 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, sep } from "node:path";
 import { expect, test } from "vitest";
-import { present } from "../../src/base/present.js";
-import { workerExpander } from "../../src/check/cluster-search.js";
 import { differenceOf } from "../../src/cli/cluster/check.js";
 import {
   fingerprintOf,
@@ -12,7 +10,9 @@ import {
   type SearchFile,
   searchName,
 } from "../../src/cli/cluster/run-files.js";
-import { readJson } from "../../src/search/cluster/files.js";
+import { present } from "../../src/core/base/present.js";
+import { workerExpander } from "../../src/features/assembly/cluster-search.js";
+import { readJson } from "../../src/features/cluster/files.js";
 import { root } from "../support/command.js";
 import { checkOnLocalCluster, MemoryStore } from "../support/local-cluster.js";
 import { checkLocally, expectSameResult } from "../support/same-on-cluster.js";

@@ -1,13 +1,13 @@
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { present } from "../../src/base/present.js";
+import { listCaveats } from "../../src/check/report/verdict/headline.js";
 import { withStoredChoice } from "../../src/cli/cluster/check.js";
 import { openStore } from "../../src/cli/cluster/open-store.js";
 import { modelOf, RUN_FILE, readRun } from "../../src/cli/cluster/run-files.js";
+import { present } from "../../src/core/base/present.js";
+import { check } from "../../src/features/assembly/check.js";
+import { createJson } from "../../src/features/cluster/files.js";
 import { openResumableCheck } from "../../src/node/resumable-check.js";
-import { listCaveats } from "../../src/report/verdict/headline.js";
-import { createJson } from "../../src/search/cluster/files.js";
 import { root } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 

@@ -1,7 +1,7 @@
 import { vi } from "vitest";
 import { createProgram } from "../../src/cli/commands-and-options.js";
 import { reportFailure } from "../../src/cli/report-failure.js";
-import { useLanguage } from "../../src/report/values.js";
+import { useLanguage } from "../../src/core/report/values.js";
 import type { Outcome } from "../support/command.js";
 
 export function traceInProcess(path: string, options: readonly string[]): Promise<Outcome> {

@@ -1,8 +1,8 @@
 import { expect } from "vitest";
-import { check } from "../../src/agenda/check.js";
 import type { CheckOptions } from "../../src/check/options.js";
-import type { Outline } from "../../src/engine/outline.js";
-import type { CheckResult } from "../../src/engine/result.js";
+import type { Outline } from "../../src/core/contracts/outline.js";
+import type { CheckResult } from "../../src/core/contracts/result.js";
+import { check } from "../../src/features/assembly/check.js";
 import { checkSwitched } from "../check/lowered/both.js";
 import { modelOf } from "../tla/random/compare-lowered.js";
 import { byGroup } from "./remarks.js";

@@ -6,9 +6,9 @@ import { reducedCheck } from "../../src/check/reduce/reduce.js";
 import { explore } from "../../src/check/restarts.js";
 import { runToEnd } from "../../src/check/running/pauses.js";
 import type { StartSearch } from "../../src/check/search.js";
-import type { EngineFactory } from "../../src/engine/engine.js";
-import type { Outline } from "../../src/engine/outline.js";
-import type { CheckResult } from "../../src/engine/result.js";
+import type { EngineFactory } from "../../src/core/contracts/engine.js";
+import type { Outline } from "../../src/core/contracts/outline.js";
+import type { CheckResult } from "../../src/core/contracts/result.js";
 
 /** The stages of `checkOnce` for one search, with an engine and a search of the test's choice. */
 export async function checkWith<S>(

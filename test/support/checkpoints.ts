@@ -1,4 +1,4 @@
-import type { Checkpoint, Snapshot } from "../../src/search/packed/checkpoint.js";
+import type { Checkpoint, Snapshot } from "../../src/speed/search/packed/checkpoint.js";
 
 export interface Saved {
   readonly head: Snapshot["head"];

@@ -1,6 +1,6 @@
 /* Evaluates terms without a solver. */
 
-import { checkedValue, operate } from "../../src/prove/terms/evaluate.js";
+import { checkedValue, operate } from "../../src/tools/prove/terms/evaluate.js";
 import {
   type FunctionSymbol,
   isNode,
@@ -8,7 +8,7 @@ import {
   type Scalar,
   type Term,
   type TermNode,
-} from "../../src/prove/terms/term.js";
+} from "../../src/tools/prove/terms/term.js";
 
 /** The meaning of functions and quantifiers. */
 export interface World {

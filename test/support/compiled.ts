@@ -1,16 +1,16 @@
 import { expect } from "vitest";
-import type { CompiledModel } from "../../src/engine/abi/abi.js";
-import { initializeHeap } from "../../src/engine/abi/heap-layout.js";
-import { factoryOf, importEvaluate, type MayBeHosted } from "../../src/engine/abi/hosted.js";
-import type { Nodes } from "../../src/engine/abi/stored-layout.js";
-import type { Truth } from "../../src/engine/transition-system.js";
-import { interpret } from "../../src/steps/engine.js";
-import type { Model } from "../../src/steps/model.js";
-import { compileModel } from "../../src/typed/compiler/compile.js";
-import { layoutOf } from "../../src/typed/compiler/layout/state-layout.js";
-import type { State } from "../../src/typed/interpreter/semantics/frame.js";
-import { programOf } from "../../src/typed/interpreter/semantics/program.js";
-import { Module } from "../../src/wasm/module-builder.js";
+import type { Truth } from "../../src/core/contracts/transition-system.js";
+import { interpret } from "../../src/core/interpreter/engine.js";
+import type { State } from "../../src/core/interpreter/semantics/frame.js";
+import { programOf } from "../../src/core/interpreter/semantics/program.js";
+import type { Model } from "../../src/core/language/model.js";
+import type { CompiledModel } from "../../src/speed/abi/abi.js";
+import { initializeHeap } from "../../src/speed/abi/heap-layout.js";
+import { factoryOf, importEvaluate, type MayBeHosted } from "../../src/speed/abi/hosted.js";
+import type { Nodes } from "../../src/speed/abi/stored-layout.js";
+import { compileModel } from "../../src/speed/compiler/compile.js";
+import { layoutOf } from "../../src/speed/compiler/layout/state-layout.js";
+import { Module } from "../../src/speed/wasm/module-builder.js";
 import { pack } from "./pack-state.js";
 
 /** What both engines report about a model, state by state, as text: a branch is `transition:words`, an error `transition:!`. */

@@ -1,11 +1,11 @@
-import { Source } from "../../src/base/source.js";
-import type { Branch, Engine, EngineFactory } from "../../src/engine/engine.js";
-import type { Fault } from "../../src/engine/transition-system.js";
-import { steps } from "../../src/languages.js";
-import type { InterpretedEngine } from "../../src/steps/engine.js";
-import type { Model } from "../../src/steps/model.js";
-import { programOf } from "../../src/typed/interpreter/semantics/program.js";
-import type { ChosenModel, Claim, Expectation, Type } from "../../src/typed/ir/ir.js";
+import { Source } from "../../src/core/base/source.js";
+import type { Branch, Engine, EngineFactory } from "../../src/core/contracts/engine.js";
+import type { Fault } from "../../src/core/contracts/transition-system.js";
+import type { InterpretedEngine } from "../../src/core/interpreter/engine.js";
+import { programOf } from "../../src/core/interpreter/semantics/program.js";
+import type { Model } from "../../src/core/language/model.js";
+import type { ChosenModel, Claim, Expectation, Type } from "../../src/core/model/ir.js";
+import { steps } from "../../src/features/assembly/languages.js";
 import { faultOf, type Graph, type GraphSystem, graph, type Predicate } from "./graph.js";
 
 const bool: Type = { kind: "bool" };

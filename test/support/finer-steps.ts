@@ -1,4 +1,4 @@
-import type { Model } from "../../src/steps/model.js";
+import type { Model } from "../../src/core/language/model.js";
 
 /** Spares a spec the searches with labels before its waits, and with split steps. They change no verdict or count. */
 export function withoutFinerSteps(model: Model): Model {

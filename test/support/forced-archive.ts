@@ -1,4 +1,4 @@
-import { isForced } from "../../src/base/shortcuts.js";
+import { isForced } from "../../src/core/base/shortcuts.js";
 import { Shelf } from "./shelf.js";
 
 /** Returns the option that `EVERYSTEP_FORCE=archive` needs to take effect. The result mentions no written bytes. */

@@ -1,4 +1,4 @@
-import type { Fault, TransitionSystem } from "../../src/engine/transition-system.js";
+import type { Fault, TransitionSystem } from "../../src/core/contracts/transition-system.js";
 
 /** A branch out of a node: to a node, or an error of this text. A number alone is a step of the first transition. */
 export type Branch =

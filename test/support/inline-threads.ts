@@ -1,13 +1,13 @@
-import { heap } from "../../src/engine/abi/heap-layout.js";
-import { GraphWorker } from "../../src/search/graph/worker.js";
-import { inductionThread } from "../../src/search/induction/worker.js";
-import { SearchWorker, searchThread } from "../../src/search/packed/worker/worker.js";
-import { barrierCell, finishPhase, waitForPhase } from "../../src/search/runtime/barrier.js";
-import { type Mail, type RunPhase, Team, type Threads } from "../../src/search/runtime/team.js";
-import type { ThreadSetup } from "../../src/search/serve-thread.js";
-import { openOwnFile } from "../../src/search/storage/disk.js";
-import { walkThread } from "../../src/search/walk/walks-ahead.js";
-import { MemoryViews } from "../../src/wasm/memory.js";
+import { heap } from "../../src/speed/abi/heap-layout.js";
+import { GraphWorker } from "../../src/speed/search/graph/worker.js";
+import { inductionThread } from "../../src/speed/search/induction/worker.js";
+import { SearchWorker, searchThread } from "../../src/speed/search/packed/worker/worker.js";
+import { barrierCell, finishPhase, waitForPhase } from "../../src/speed/search/runtime/barrier.js";
+import { type Mail, type RunPhase, Team, type Threads } from "../../src/speed/search/runtime/team.js";
+import type { ThreadSetup } from "../../src/speed/search/serve-thread.js";
+import { openOwnFile } from "../../src/speed/search/storage/disk.js";
+import { walkThread } from "../../src/speed/search/walk/walks-ahead.js";
+import { MemoryViews } from "../../src/speed/wasm/memory.js";
 
 function workerOf(setup: ThreadSetup, mail: Mail): RunPhase {
   if (setup.kind === "search") return searchThread(setup, mail);

@@ -1,5 +1,5 @@
-import type { Span } from "../../src/base/source.js";
-import type { Remark } from "../../src/engine/remark.js";
+import type { Span } from "../../src/core/base/source.js";
+import type { Remark } from "../../src/core/contracts/remark.js";
 
 /** Each level, and one that a later release might add, with the exit status of `--strict`. */
 export const STRICT_STATUSES = { doubt: 1, open: 3, caveat: 0, assumption: 0, note: 0, omen: 0 } as const;

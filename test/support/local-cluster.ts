@@ -1,15 +1,15 @@
 import { crc32 } from "node:zlib";
-import { type BeginRemote, checkOnCluster, workerExpander } from "../../src/check/cluster-search.js";
 import { monitoredModel } from "../../src/check/monitor/monitored.js";
 import type { CheckOptions } from "../../src/check/options.js";
 import { reduceModel } from "../../src/check/reduce/reduce.js";
-import type { RepresentativeChoice } from "../../src/engine/language/representative-choice.js";
-import type { Outline } from "../../src/engine/outline.js";
-import { commitLevel } from "../../src/search/cluster/commit.js";
-import { Expander } from "../../src/search/cluster/expander.js";
-import { SearchFiles } from "../../src/search/cluster/files.js";
-import { type JobRequest, type JobResult, JobRunner, type SearchPlan } from "../../src/search/cluster/job.js";
-import { type Store, StoreError } from "../../src/search/cluster/store.js";
+import type { RepresentativeChoice } from "../../src/core/contracts/language/representative-choice.js";
+import type { Outline } from "../../src/core/contracts/outline.js";
+import { type BeginRemote, checkOnCluster, workerExpander } from "../../src/features/assembly/cluster-search.js";
+import { commitLevel } from "../../src/features/cluster/commit.js";
+import { Expander } from "../../src/features/cluster/expander.js";
+import { SearchFiles } from "../../src/features/cluster/files.js";
+import { type JobRequest, type JobResult, JobRunner, type SearchPlan } from "../../src/features/cluster/job.js";
+import { type Store, StoreError } from "../../src/features/cluster/store.js";
 import { oneOf, type Random, seeded } from "./mutations.js";
 import { Shelf } from "./shelf.js";
 

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
 import { expectsOnlyProofs } from "../../src/check/expectations.js";
+import type { Compilation } from "../../src/core/language/compilation.js";
+import { createCompiler } from "../../src/features/assembly/steps/compile.js";
 import { type CheckResult, check, compareExpectations, type ExpectationOutcome } from "../../src/index.js";
-import type { Compilation } from "../../src/steps/compilation.js";
-import { createCompiler } from "../../src/steps/compile.js";
 import { root } from "./command.js";
 
 /** No search of all states reaches their failures. test/project/large-specs.slow.test.ts finds them. */

@@ -1,4 +1,4 @@
-import { scan } from "../../src/steps/syntax/tokens.js";
+import { scan } from "../../src/core/language/syntax/tokens.js";
 
 /** A number in 0..bound-1. */
 export type Random = (bound: number) => number;

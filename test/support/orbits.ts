@@ -1,11 +1,11 @@
-import { present } from "../../src/base/present.js";
 import { CompiledSearch } from "../../src/check/compiled-search.js";
-import type { Datum } from "../../src/engine/datum.js";
-import type { Engine } from "../../src/engine/engine.js";
-import { interpret } from "../../src/steps/engine.js";
-import type { Model } from "../../src/steps/model.js";
-import { compileModel } from "../../src/typed/compiler/compile.js";
-import { programOf } from "../../src/typed/interpreter/semantics/program.js";
+import { present } from "../../src/core/base/present.js";
+import type { Datum } from "../../src/core/contracts/datum.js";
+import type { Engine } from "../../src/core/contracts/engine.js";
+import { interpret } from "../../src/core/interpreter/engine.js";
+import { programOf } from "../../src/core/interpreter/semantics/program.js";
+import type { Model } from "../../src/core/language/model.js";
+import { compileModel } from "../../src/speed/compiler/compile.js";
 
 /*
  * What an orbit is, by brute force: a state as text, with the members of symmetric types renamed in every

@@ -1,8 +1,8 @@
-import { present } from "../../src/base/present.js";
-import type { Nodes } from "../../src/engine/abi/stored-layout.js";
-import { isScratch, type Layout, packChunks } from "../../src/typed/compiler/layout/state-layout.js";
-import { imageOf, wordsOfImage } from "../../src/typed/compiler/layout/value-encoding.js";
-import type { Value } from "../../src/typed/values/value.js";
+import { present } from "../../src/core/base/present.js";
+import type { Value } from "../../src/core/model/values/value.js";
+import type { Nodes } from "../../src/speed/abi/stored-layout.js";
+import { isScratch, type Layout, packChunks } from "../../src/speed/compiler/layout/state-layout.js";
+import { imageOf, wordsOfImage } from "../../src/speed/compiler/layout/value-encoding.js";
 
 /** Packs the values of `Model.variables`. Without `nodes`, returns the words of the whole state. */
 export function pack(values: readonly Value[], layout: Layout, nodes?: Nodes): Uint32Array {

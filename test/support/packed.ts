@@ -1,8 +1,8 @@
-import type { CompiledModel, EmitTarget, EmittedFunctions } from "../../src/engine/abi/abi.js";
-import type { PackedOptions } from "../../src/search/packed/options.js";
-import { PackedSearch } from "../../src/search/packed/search.js";
-import type { SearchListener } from "../../src/search/packed/search-listener.js";
-import type { Code, Local } from "../../src/wasm/function-builder.js";
+import type { CompiledModel, EmitTarget, EmittedFunctions } from "../../src/speed/abi/abi.js";
+import type { PackedOptions } from "../../src/speed/search/packed/options.js";
+import { PackedSearch } from "../../src/speed/search/packed/search.js";
+import type { SearchListener } from "../../src/speed/search/packed/search-listener.js";
+import type { Code, Local } from "../../src/speed/wasm/function-builder.js";
 import { faultOf, type Graph, type Predicate } from "./graph.js";
 
 /** Small batches, so that a search of some thousand states has many. */

@@ -1,10 +1,10 @@
-import type { Diagnostic } from "../../src/base/diagnostic.js";
-import { Source } from "../../src/base/source.js";
-import { resolveNames } from "../../src/steps/names/resolve-names.js";
-import type * as ast from "../../src/steps/syntax/ast.js";
-import { parse } from "../../src/steps/syntax/parse.js";
-import { inferTypes } from "../../src/steps/typing/infer-types.js";
-import type { TypedSpec } from "../../src/steps/typing/typed-spec.js";
+import type { Diagnostic } from "../../src/core/base/diagnostic.js";
+import { Source } from "../../src/core/base/source.js";
+import { resolveNames } from "../../src/core/language/names/resolve-names.js";
+import type * as ast from "../../src/core/language/syntax/ast.js";
+import { parse } from "../../src/core/language/syntax/parse.js";
+import { inferTypes } from "../../src/core/language/typing/infer-types.js";
+import type { TypedSpec } from "../../src/core/language/typing/typed-spec.js";
 
 /** The tree of a text that has no mistake of grammar. */
 export function treeOf(text: string): ast.Spec {

@@ -1,5 +1,5 @@
-import * as json from "../../src/prove/report/json.js";
-import * as text from "../../src/prove/report/text.js";
+import * as json from "../../src/tools/prove/report/json.js";
+import * as text from "../../src/tools/prove/report/text.js";
 import { forAnyResult } from "./reports.js";
 
 /* Like reports.ts, for proofs. */

@@ -1,7 +1,7 @@
-import { check } from "../../src/agenda/check.js";
 import type { InternalOptions } from "../../src/check/options.js";
-import type { Outline } from "../../src/engine/outline.js";
-import type { CheckResult } from "../../src/engine/result.js";
+import type { Outline } from "../../src/core/contracts/outline.js";
+import type { CheckResult } from "../../src/core/contracts/result.js";
+import { check } from "../../src/features/assembly/check.js";
 
 /** Checks with random runs, as the command and the page do. */
 export function checkThenWalk(model: Outline, options: InternalOptions = {}): Promise<CheckResult> {

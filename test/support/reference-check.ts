@@ -1,10 +1,10 @@
-import { claimResults } from "../../src/check/outcome/claim-outcome.js";
 import { ReferenceSearch } from "../../src/check/reference-search.js";
-import { selectClaims } from "../../src/check/select-claims.js";
 import { checkTemporalClaims } from "../../src/check/temporal/check-temporal.js";
-import type { CompileOptions } from "../../src/steps/compilation.js";
-import { compile } from "../../src/steps/compile.js";
-import { interpret } from "../../src/steps/engine.js";
+import { interpret } from "../../src/core/interpreter/engine.js";
+import type { CompileOptions } from "../../src/core/language/compilation.js";
+import { claimResults } from "../../src/core/verdict/claim-outcome.js";
+import { selectClaims } from "../../src/core/verdict/select-claims.js";
+import { compile } from "../../src/features/assembly/steps/compile.js";
 
 /**
  * Goes from the text of a spec to its verdicts and traces. It visits every state, without any reduction, and loads

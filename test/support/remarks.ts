@@ -1,7 +1,7 @@
-import { assumedBy } from "../../src/engine/assumed.js";
-import { emptiedClaimOf } from "../../src/engine/finding.js";
-import { type HasRemarks, listRemarks, type Remark, subjectOf } from "../../src/engine/remark.js";
-import { listFindings } from "../../src/engine/remarks/caveat.js";
+import { assumedBy } from "../../src/core/contracts/assumed.js";
+import { emptiedClaimOf } from "../../src/core/contracts/finding.js";
+import { type HasRemarks, listRemarks, type Remark, subjectOf } from "../../src/core/contracts/remark.js";
+import { listFindings } from "../../src/core/contracts/remarks/caveat.js";
 
 /** Adds a member for each group of remarks, so that a test can say that one is empty: `byGroup(result).findings`. */
 export function byGroup<R extends HasRemarks>(result: R) {

@@ -1,10 +1,10 @@
 import type { Decided } from "../../src/check/decide/decision.js";
 import { recall } from "../../src/check/decide/recall.js";
-import * as results from "../../src/report/formats/format-result.js";
-import * as simulation from "../../src/report/simulation.js";
-import * as text from "../../src/report/text.js";
-import * as headline from "../../src/report/verdict/headline.js";
-import * as lines from "../../src/report/verdict/lines.js";
+import * as results from "../../src/check/report/formats/format-result.js";
+import * as simulation from "../../src/check/report/simulation.js";
+import * as text from "../../src/check/report/text.js";
+import * as headline from "../../src/check/report/verdict/headline.js";
+import * as lines from "../../src/check/report/verdict/lines.js";
 
 /* The formatters of verdicts, for results that a test has made without `decide`. */
 

@@ -1,5 +1,5 @@
-import type { Datum } from "../../src/engine/datum.js";
-import type { CheckResult, ClaimResult, Trace, TraceState, TraceStep } from "../../src/engine/result.js";
+import type { Datum } from "../../src/core/contracts/datum.js";
+import type { CheckResult, ClaimResult, Trace, TraceState, TraceStep } from "../../src/core/contracts/result.js";
 
 /* Results as an engine would give them, made by hand for the tests of report/. */
 

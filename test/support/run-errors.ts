@@ -1,7 +1,7 @@
-import type { Diagnostic } from "../../src/base/diagnostic.js";
-import { present } from "../../src/base/present.js";
-import { languageOf } from "../../src/engine/abi/language.js";
-import type { Outline } from "../../src/engine/outline.js";
+import type { Diagnostic } from "../../src/core/base/diagnostic.js";
+import { present } from "../../src/core/base/present.js";
+import type { Outline } from "../../src/core/contracts/outline.js";
+import { languageOf } from "../../src/speed/language.js";
 
 /** Returns the mistakes in the runs of a model that show without a step. */
 export function runErrors(model: Outline): readonly Diagnostic[] {

@@ -1,11 +1,11 @@
 import { expect } from "vitest";
 import { checkRealStates } from "../../src/check/caveats.js";
 import type { CheckOptions } from "../../src/check/options.js";
-import { selectClaims } from "../../src/check/select-claims.js";
 import { graphClaims } from "../../src/check/temporal/graph-claims.js";
-import { emptiedClaimOf } from "../../src/engine/finding.js";
-import type { Outline } from "../../src/engine/outline.js";
-import type { CheckResult, ClaimResult, FaultResult } from "../../src/engine/result.js";
+import { emptiedClaimOf } from "../../src/core/contracts/finding.js";
+import type { Outline } from "../../src/core/contracts/outline.js";
+import type { CheckResult, ClaimResult, FaultResult } from "../../src/core/contracts/result.js";
+import { selectClaims } from "../../src/core/verdict/select-claims.js";
 import { type ClusterSetup, checkOnLocalCluster } from "./local-cluster.js";
 import { byGroup } from "./remarks.js";
 

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
+import type { Model } from "../../src/core/language/model.js";
 import { type CheckOptions, type CheckResult, check } from "../../src/index.js";
-import type { Model } from "../../src/steps/model.js";
-import { difference } from "../steps/random/compare.js";
+import { difference } from "../core/language/random/compare.js";
 import { diskIfForced } from "./forced-archive.js";
 
 /** Expects the same result from both engines, and returns it. The compiled engine has three shards. */

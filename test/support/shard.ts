@@ -1,4 +1,4 @@
-import { Shard, type ShardPlan } from "../../src/search/visited/shard.js";
+import { Shard, type ShardPlan } from "../../src/speed/search/visited/shard.js";
 
 /* States for the visited set, and the visited set itself as plainly as can be: a Set of texts. */
 

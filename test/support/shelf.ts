@@ -1,4 +1,4 @@
-import type { Disk, DiskFile } from "../../src/search/storage/disk.js";
+import type { Disk, DiskFile } from "../../src/speed/search/storage/disk.js";
 
 /** A disk in memory: files grow as they are written. */
 export class Shelf implements Disk {

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll } from "vitest";
-import { setDefaultSizes } from "../../src/search/packed/worker/memory-map.js";
+import { setDefaultSizes } from "../../src/speed/search/packed/worker/memory-map.js";
 
 /**
  * For a file with hundreds of searches. A batch of the default size reserves more than 64 MiB. V8 answers each such

@@ -1,16 +1,16 @@
 import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
-import { present } from "../../src/base/present.js";
-import { Source } from "../../src/base/source.js";
-import type { Outline } from "../../src/engine/outline.js";
-import type { Trace, TraceState } from "../../src/engine/result.js";
-import { engineOf, plainState } from "../../src/explore/engine-of.js";
+import { present } from "../../src/core/base/present.js";
+import { Source } from "../../src/core/base/source.js";
+import type { Outline } from "../../src/core/contracts/outline.js";
+import type { Trace, TraceState } from "../../src/core/contracts/result.js";
+import { compileTree } from "../../src/core/language/compile.js";
+import { type Parsed, parse } from "../../src/core/language/syntax/parse.js";
+import { steps } from "../../src/features/assembly/languages.js";
+import { createTreeCompiler } from "../../src/features/assembly/steps/compile.js";
+import { compileTla } from "../../src/features/assembly/tla/index.js";
 import { check, createStepper } from "../../src/index.js";
-import { compileTla } from "../../src/languages/tla/index.js";
-import { steps } from "../../src/languages.js";
-import { compileTree } from "../../src/steps/chain.js";
-import { createTreeCompiler } from "../../src/steps/compile.js";
-import { type Parsed, parse } from "../../src/steps/syntax/parse.js";
+import { engineOf, plainState } from "../../src/tools/stepping/engine-of.js";
 import { root } from "./command.js";
 import { readerFor, specsIn, textOf } from "./models.js";
 import { oneOf, seeded } from "./mutations.js";
@@ -27,7 +27,7 @@ export interface SpecTrace {
 }
 
 /** Failing specs in the style of an ordinary backend. Each is searched until it fails. */
-const UNFAMILIAR = "test/pictures/unfamiliar";
+const UNFAMILIAR = "test/tools/pictures/unfamiliar";
 const WALK_STEPS = 16;
 /** For so few states, the reference interpreter is faster than compiling the model. */
 const SHORT_SEARCH = { engine: "reference", maxStates: 600 } as const;

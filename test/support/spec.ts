@@ -1,10 +1,10 @@
-import { datumText } from "../../src/engine/datum-text.js";
-import type { Engine } from "../../src/engine/engine.js";
-import type { Fault } from "../../src/engine/transition-system.js";
-import { compile } from "../../src/steps/compile.js";
-import type { InterpretedEngine } from "../../src/steps/engine.js";
-import { interpret } from "../../src/steps/engine.js";
-import type { Model } from "../../src/steps/model.js";
+import { datumText } from "../../src/core/contracts/datum-text.js";
+import type { Engine } from "../../src/core/contracts/engine.js";
+import type { Fault } from "../../src/core/contracts/transition-system.js";
+import type { InterpretedEngine } from "../../src/core/interpreter/engine.js";
+import { interpret } from "../../src/core/interpreter/engine.js";
+import type { Model } from "../../src/core/language/model.js";
+import { compile } from "../../src/features/assembly/steps/compile.js";
 import { readerFor } from "./models.js";
 
 /** The model of a spec that has no errors: that of this name, or without constants put in. It may refine what is in specs/. */

@@ -1,11 +1,11 @@
 import { pathToFileURL } from "node:url";
 import { MessageChannel, type MessagePort, Worker } from "node:worker_threads";
 import { NodeThreads, type ThreadData } from "../../src/node/search-threads.js";
-import { barrierCell, startPhase } from "../../src/search/runtime/barrier.js";
-import type { Threads } from "../../src/search/runtime/team.js";
-import { threadPrices } from "../../src/search/runtime/team-growth.js";
-import type { ThreadSetup } from "../../src/search/serve-thread.js";
-import { MemoryViews } from "../../src/wasm/memory.js";
+import { barrierCell, startPhase } from "../../src/speed/search/runtime/barrier.js";
+import type { Threads } from "../../src/speed/search/runtime/team.js";
+import { threadPrices } from "../../src/speed/search/runtime/team-growth.js";
+import type { ThreadSetup } from "../../src/speed/search/serve-thread.js";
+import { MemoryViews } from "../../src/speed/wasm/memory.js";
 import { needs, root } from "./command.js";
 
 // The specs of tests are too small to earn their threads.

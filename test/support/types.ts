@@ -1,5 +1,5 @@
 import * as fc from "fast-check";
-import type { Type } from "../../src/typed/ir/ir.js";
+import type { Type } from "../../src/core/model/ir.js";
 
 /** Small finite types of every kind, at most two levels deep. */
 export const smallTypes: fc.Arbitrary<Type> = fc.letrec<{ leaf: Type; keyed: Type; type: Type }>((tie) => ({

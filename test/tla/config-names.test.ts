@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { findExpectation } from "../../src/base/config-expectations.js";
+import { findExpectation } from "../../src/core/base/config-expectations.js";
 import type { SpecOptions } from "../../src/node/compile-file.js";
 import { readSpec } from "../../src/node/files.js";
 import { compileTest, findTests } from "../../src/node/tested-configs.js";

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import { present } from "../../src/base/present.js";
-import { Walk } from "../../src/explore/walk.js";
+import { present } from "../../src/core/base/present.js";
+import { plain } from "../../src/core/report/style.js";
+import { compileTla } from "../../src/features/assembly/tla/index.js";
+import { proposeConfig } from "../../src/features/assembly/tla/internal.js";
 import { createStepper } from "../../src/index.js";
-import { compileTla } from "../../src/languages/tla/index.js";
-import { proposeConfig } from "../../src/languages/tla/internal.js";
-import { plain } from "../../src/report/style.js";
+import { Walk } from "../../src/tools/stepping/walk.js";
 
 const compile = (body: string) => compileTla(`---- MODULE M ----\nEXTENDS Naturals\n${body}\n====`, { name: "M.tla" });
 const steps = "VARIABLE x Init == x = 0 Next == x' = x";

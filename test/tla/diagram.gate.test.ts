@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/present.js";
-import { engineOf } from "../../src/explore/engine-of.js";
-import { executedText } from "../../src/explore/executed-text.js";
+import { present } from "../../src/core/base/present.js";
+import { compileTla } from "../../src/features/assembly/tla/index.js";
 import { causality, check, createStepper, formatReport } from "../../src/index.js";
-import { compileTla } from "../../src/languages/tla/index.js";
+import { engineOf } from "../../src/tools/stepping/engine-of.js";
+import { executedText } from "../../src/tools/stepping/executed-text.js";
 
 const read = (name: string) => readFileSync(new URL(`pluscal/algorithms/${name}.tla`, import.meta.url), "utf8");
 const [FLAGS, TILL] = [read("Flags"), read("Till")];

@@ -1,5 +1,5 @@
 import { totalmem } from "node:os";
-import { createStore, endOf, type NodeStore, takeChunk } from "../../src/engine/abi/node-store.js";
+import { createStore, endOf, type NodeStore, takeChunk } from "../../src/speed/abi/node-store.js";
 import { Heap } from "../../src/tla/values/index.js";
 
 /** The bytes that are skipped are only reserved, but a system reserves no more than it has. */

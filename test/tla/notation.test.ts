@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
-import { present } from "../../src/base/present.js";
-import { matches } from "../../src/conformance/match-value.js";
-import type { Datum } from "../../src/engine/datum.js";
-import { notationOf } from "../../src/engine/notation.js";
+import { escapeForFlowchart } from "../../src/check/report/formats/mermaid.js";
+import { present } from "../../src/core/base/present.js";
+import type { Datum } from "../../src/core/contracts/datum.js";
+import { notationOf } from "../../src/core/contracts/notation.js";
+import { joinBlocks } from "../../src/core/report/phrases.js";
+import { escapeDot } from "../../src/core/report/printable-text.js";
+import { compileTla } from "../../src/features/assembly/tla/index.js";
 import { check, formatReport, formatTrace, formatValue, type Trace } from "../../src/index.js";
-import { compileTla } from "../../src/languages/tla/index.js";
-import { escapeForFlowchart } from "../../src/report/formats/mermaid.js";
-import { joinBlocks } from "../../src/report/phrases.js";
-import { escapeDot } from "../../src/report/printable-text.js";
+import { matches } from "../../src/node/conformance/match-value.js";
 import { textFrom } from "../../src/tla/values/scalars.js";
 import { step } from "../support/results.js";
 

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { completeModule } from "../../src/base/pasted-text.js";
-import { present } from "../../src/base/present.js";
-import { compileTla } from "../../src/languages/tla/index.js";
-import { proposeConfig } from "../../src/languages/tla/internal.js";
+import { completeModule } from "../../src/core/base/pasted-text.js";
+import { present } from "../../src/core/base/present.js";
+import { compileTla } from "../../src/features/assembly/tla/index.js";
+import { proposeConfig } from "../../src/features/assembly/tla/internal.js";
 
 /** Returns the proposal for a pasted text, which has to compile with it. */
 function propose(pasted: string): string {

@@ -1,17 +1,17 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../src/agenda/check.js";
-import { present } from "../../src/base/present.js";
-import type { Outline } from "../../src/engine/outline.js";
-import { causality } from "../../src/explore/causality/causality.js";
-import { executedText } from "../../src/explore/executed-text.js";
-import { replay } from "../../src/explore/replay.js";
-import { graphPlaces, stateGraph } from "../../src/explore/state-graph.js";
-import { createStepper } from "../../src/explore/stepper.js";
-import { Walk } from "../../src/explore/walk.js";
-import { compileTla } from "../../src/languages/tla/index.js";
-import { StateTables } from "../../src/report/state-tables/state-tables.js";
-import { plain } from "../../src/report/style.js";
-import { inLanguage } from "../../src/report/values.js";
+import { StateTables } from "../../src/check/report/state-tables/state-tables.js";
+import { present } from "../../src/core/base/present.js";
+import type { Outline } from "../../src/core/contracts/outline.js";
+import { plain } from "../../src/core/report/style.js";
+import { inLanguage } from "../../src/core/report/values.js";
+import { check } from "../../src/features/assembly/check.js";
+import { compileTla } from "../../src/features/assembly/tla/index.js";
+import { causality } from "../../src/tools/stepping/causality/causality.js";
+import { executedText } from "../../src/tools/stepping/executed-text.js";
+import { replay } from "../../src/tools/stepping/replay.js";
+import { graphPlaces, stateGraph } from "../../src/tools/stepping/state-graph.js";
+import { createStepper } from "../../src/tools/stepping/stepper.js";
+import { Walk } from "../../src/tools/stepping/walk.js";
 
 const DOORS = `---- MODULE Doors ----
 EXTENDS Naturals

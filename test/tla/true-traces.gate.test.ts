@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../src/base/present.js";
+import { present } from "../../src/core/base/present.js";
+import { compileTla } from "../../src/features/assembly/tla/index.js";
 import { causality, check, compile, formatReport } from "../../src/index.js";
-import { compileTla } from "../../src/languages/tla/index.js";
-import { arrowsOf } from "../explore/diagram-lines.js";
+import { arrowsOf } from "../tools/stepping/diagram-lines.js";
 
 /* What the trace of a module says about messages and participants, and what it leaves to `--full`. */
 

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { expect, test } from "vitest";
+import { compileTla } from "../../src/features/assembly/tla/index.js";
 import { type CheckResult, check, compile } from "../../src/index.js";
-import { compileTla } from "../../src/languages/tla/index.js";
 import { useSmallBatches } from "../support/small-batches.js";
 
 /* Each module in bench/peers is the twin of a `.steps` spec. The two front ends share no evaluator. */
@@ -27,7 +27,11 @@ const twins: readonly Twin[] = [
   ["bench/models/narrow.steps", { Depth: 200 }, ["Bounded"]],
   ["bench/models/paxos.steps", { Ballots: 2, Values: 2 }, ["Agreement"]],
   ["specs/conformance/request.steps", { N: 2, MaxClock: 5 }, ["Mutex"]],
-  ["test/steps/procedures/pairs/saga.steps", { Orders: 1, MaxTries: 1, Tombstones: true }, ["NoChargeIfCancelled"]],
+  [
+    "test/core/language/procedures/pairs/saga.steps",
+    { Orders: 1, MaxTries: 1, Tombstones: true },
+    ["NoChargeIfCancelled"],
+  ],
   ["specs/teaching.steps", { N: 3 }, ["Kept"]],
   ["bench/models/ticket.steps", { N: 3 }, ["Exclusive", "InTurn", "Served", "Mutex"]],
   ["specs/conformance/twophase.steps", { M: 3 }, ["Consistent"]],

@@ -1,7 +1,7 @@
 import { deflateRawSync } from "node:zlib";
 import type { SpecInput } from "../../explorer/types.js";
 import { type Fence, fencesOf, filesOf } from "../../scripts/manual/blocks.mjs";
-import { otherFiles } from "../../src/steps/syntax/spec-graph.js";
+import { otherFiles } from "../../src/core/language/syntax/spec-graph.js";
 import { isBundled, read } from "./repository.js";
 
 /* Finds what each block of a page opens in the explorer. explorer/page/session/link.ts reads these fragments. */

@@ -1,7 +1,7 @@
 import { basename, dirname, join, relative, sep } from "node:path";
 import { ProcessExecution, Task, TaskScope, tasks, Uri, window, workspace } from "vscode";
 import { pairOf } from "../../../src/cli/lsp/tla-models.js";
-import { languageOfFile } from "../../../src/engine/language.js";
+import { languageOfFile } from "../../../src/core/contracts/language.js";
 
 export interface Prover {
   /** The path of Node. */

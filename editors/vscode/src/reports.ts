@@ -1,5 +1,5 @@
-import { relativePath, resolvePath } from "../../../src/base/sources/paths.js";
 import type { CheckedModel } from "../../../src/cli/lsp/protocol.js";
+import { relativePath, resolvePath } from "../../../src/core/base/sources/paths.js";
 import type { SpecFiles } from "./spec-files.js";
 
 /** Keeps the latest report on each model, for the explorer. */

@@ -1,12 +1,12 @@
 import { readFileSync } from "node:fs";
 import { basename, posix } from "node:path";
 import { type TextDocument, Uri, workspace } from "vscode";
-import { isAbsolutePath, relativePath } from "../../../src/base/sources/paths.js";
 import { pairOf, partnersOf, readModel } from "../../../src/cli/lsp/tla-models.js";
-import { languageOfFile } from "../../../src/engine/language.js";
+import { isAbsolutePath, relativePath } from "../../../src/core/base/sources/paths.js";
+import { languageOfFile } from "../../../src/core/contracts/language.js";
+import { fetchTexts, type Texts } from "../../../src/core/language/syntax/spec-graph.js";
 import { attempt } from "../../../src/node/attempt.js";
 import { decodeLoosely } from "../../../src/node/decode-text.js";
-import { fetchTexts, type Texts } from "../../../src/steps/syntax/spec-graph.js";
 
 export const SPEC_FILES = "**/*.{steps,tla,cfg}";
 

@@ -16,8 +16,8 @@ import {
   workspace,
 } from "vscode";
 import type { CheckReport } from "../../../src/cli/lsp/protocol.js";
+import { specOfPart } from "../../../src/core/language/syntax/references.js";
 import { decodeLoosely } from "../../../src/node/decode-text.js";
-import { specOfPart } from "../../../src/steps/syntax/references.js";
 
 /** Diagnostics of this severity are failures. 2 is a finding. */
 const ERROR = 1;

@@ -1,5 +1,5 @@
-import { resolvePath } from "../../../src/base/sources/paths.js";
-import { otherFiles, withShortNames } from "../../../src/steps/syntax/spec-graph.js";
+import { resolvePath } from "../../../src/core/base/sources/paths.js";
+import { otherFiles, withShortNames } from "../../../src/core/language/syntax/spec-graph.js";
 import { isConfig, isTla, textOf } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import { readDrafts } from "../session/drafts.js";

@@ -1,4 +1,4 @@
-import { completeModule, moduleNameIn, specNameIn } from "../../../src/base/pasted-text.js";
+import { completeModule, moduleNameIn, specNameIn } from "../../../src/core/base/pasted-text.js";
 import { isConfig, isTla } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 

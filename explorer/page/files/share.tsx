@@ -1,7 +1,7 @@
 import { signal, useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { embedRun, readLinkBase } from "../../../src/report/formats/html-page.js";
-import { dataNamesOf } from "../../../src/report/sharing/data-names.js";
+import { embedRun, readLinkBase } from "../../../src/check/report/formats/html-page.js";
+import { dataNamesOf } from "../../../src/check/report/sharing/data-names.js";
 import { isOnDisk, type Snapshot, usableLinkTo, whyLocal } from "../session/link.js";
 import { linkBase, setLinkBase } from "../session/link-base.js";
 import { showInAddress, takeSnapshot } from "../session/navigation.js";

@@ -1,6 +1,6 @@
-import type { SpecData } from "../../../src/base/spec-data.js";
-import { pluralize } from "../../../src/report/phrases.js";
-import { sanitize, truncate } from "../../../src/report/printable-text.js";
+import type { SpecData } from "../../../src/core/base/spec-data.js";
+import { pluralize } from "../../../src/core/report/phrases.js";
+import { sanitize, truncate } from "../../../src/core/report/printable-text.js";
 
 const MAX_VALUE_LENGTH = 200;
 

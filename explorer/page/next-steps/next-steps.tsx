@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { Ending, StepperStep } from "everystep";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { sanitize } from "../../../src/report/printable-text.js";
+import { sanitize } from "../../../src/core/report/printable-text.js";
 import { weaknessOf } from "../../induction/weakness.js";
 import { isVisible, sizeOf } from "../panels.js";
 import type { Session, Shown } from "../session/session.js";

@@ -1,5 +1,5 @@
 import type { StepperStep } from "everystep";
-import { hasTime } from "../../../src/report/steps/ticks.js";
+import { hasTime } from "../../../src/check/report/steps/ticks.js";
 import type { Session, Shown } from "../session/session.js";
 
 interface PassTimeProps {

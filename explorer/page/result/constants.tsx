@@ -1,4 +1,4 @@
-import { formatCombination } from "../../../src/engine/language/combinations.js";
+import { formatCombination } from "../../../src/core/contracts/language/combinations.js";
 import type { Session } from "../session/session.js";
 import { Prose } from "../widgets/prose.jsx";
 

@@ -1,8 +1,8 @@
 import type { CodeAction } from "everystep";
-import { rangeOf, spanOf } from "../../../src/base/editor/positions.js";
-import { Source } from "../../../src/base/source.js";
-import { applyRepair } from "../../../src/report/advice/suggestion.js";
-import { isSameDatum } from "../../../src/report/plain-data.js";
+import { applyRepair } from "../../../src/check/report/advice/suggestion.js";
+import { rangeOf, spanOf } from "../../../src/core/base/editor/positions.js";
+import { Source } from "../../../src/core/base/source.js";
+import { isSameDatum } from "../../../src/core/report/plain-data.js";
 import { editableFiles, isTla, seenFrom, textOf } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import type { Diagnosed } from "../../worker/language-service.js";

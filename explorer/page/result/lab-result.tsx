@@ -1,4 +1,4 @@
-import { joinWords } from "../../../src/report/phrases.js";
+import { joinWords } from "../../../src/core/report/phrases.js";
 import { openProof } from "../../proof/choices.js";
 import type { SpecInput } from "../../types.js";
 import type { LabReport } from "../../worker/lab.js";

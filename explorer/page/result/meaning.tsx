@@ -1,5 +1,5 @@
 import type { CheckResult } from "everystep";
-import { truncate } from "../../../src/report/printable-text.js";
+import { truncate } from "../../../src/core/report/printable-text.js";
 import type { Outcome } from "../../worker/check.js";
 import { Prose } from "../widgets/prose.jsx";
 

@@ -1,5 +1,5 @@
-import { formatDuration, joinWords, pluralize } from "../../../src/report/phrases.js";
-import { sanitize, truncate } from "../../../src/report/printable-text.js";
+import { formatDuration, joinWords, pluralize } from "../../../src/core/report/phrases.js";
+import { sanitize, truncate } from "../../../src/core/report/printable-text.js";
 import { ComparisonButton } from "../../diagrams/two-runs-window.jsx";
 import { StartButton } from "../../game/start-button.jsx";
 import { InductionNotes } from "../../induction/check-result.jsx";

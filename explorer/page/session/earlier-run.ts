@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { isSameDatum } from "../../../src/report/plain-data.js";
+import { isSameDatum } from "../../../src/core/report/plain-data.js";
 import { weaknessOf } from "../../induction/weakness.js";
 import type { Walk } from "../../types.js";
 import type { Comparison, SpecRun } from "../../worker/two-runs.js";

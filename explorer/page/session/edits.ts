@@ -1,5 +1,5 @@
 import { computed, type ReadonlySignal, signal } from "@preact/signals";
-import { isSameDatum } from "../../../src/report/plain-data.js";
+import { isSameDatum } from "../../../src/core/report/plain-data.js";
 import { changedFiles, editableFiles, isConfig, textOf, withFilesOf, withText } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import { type Draft, deleteDraft, type Origin, readDraft, readDrafts, saveDraft } from "./drafts.js";

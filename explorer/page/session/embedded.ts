@@ -1,6 +1,6 @@
 import { effect } from "@preact/signals";
 import type { CheckResult, Trace } from "everystep";
-import { Source } from "../../../src/base/source.js";
+import { Source } from "../../../src/core/base/source.js";
 import { textOf } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import type { Session } from "./session.js";

@@ -1,4 +1,4 @@
-import { hasProof, isLab } from "../../../src/lab/marks.js";
+import { hasProof, isLab } from "../../../src/tools/lab/marks.js";
 import { isTla } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";
 import type { LabReport } from "../../worker/lab.js";

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { readLinkBase } from "../../../src/report/formats/html-page.js";
+import { readLinkBase } from "../../../src/check/report/formats/html-page.js";
 import { readSetting, writeSetting } from "../settings.js";
 
 /** The hosted explorer that copied links point to. If undefined, they point to this page. */

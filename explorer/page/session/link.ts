@@ -1,5 +1,5 @@
-import type { DeclaredComparison } from "../../../src/base/claims.js";
-import { unlessThrown } from "../../../src/base/unless-thrown.js";
+import type { DeclaredComparison } from "../../../src/core/base/claims.js";
+import { unlessThrown } from "../../../src/core/base/unless-thrown.js";
 import type { SpecInput } from "../../types.js";
 import { VERDICT_MODES, type VerdictMode } from "../result/hidden-verdict.js";
 

@@ -1,5 +1,5 @@
 import { effect } from "@preact/signals";
-import { isSameDatum } from "../../../src/report/plain-data.js";
+import { isSameDatum } from "../../../src/core/report/plain-data.js";
 import { proofChoices } from "../../proof/choices.js";
 import { changedFiles, isTla, textOf, withFilesOf, withText } from "../../spec-texts.js";
 import type { SpecInput } from "../../types.js";

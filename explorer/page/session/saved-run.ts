@@ -1,5 +1,5 @@
 import type { CheckResult } from "everystep";
-import { isSameDatum } from "../../../src/report/plain-data.js";
+import { isSameDatum } from "../../../src/core/report/plain-data.js";
 import type { SpecInput } from "../../types.js";
 import type { Snapshot } from "./link.js";
 

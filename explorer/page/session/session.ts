@@ -1,9 +1,9 @@
 import { batch, computed, signal } from "@preact/signals";
 import type { CheckResult, StepperState, StepperStep, TextRange, Trace } from "everystep";
-import type { DeclaredComparison } from "../../../src/base/claims.js";
-import { languageOfFile } from "../../../src/engine/language.js";
-import { isSameDatum } from "../../../src/report/plain-data.js";
-import { useLanguage } from "../../../src/report/values.js";
+import type { DeclaredComparison } from "../../../src/core/base/claims.js";
+import { languageOfFile } from "../../../src/core/contracts/language.js";
+import { isSameDatum } from "../../../src/core/report/plain-data.js";
+import { useLanguage } from "../../../src/core/report/values.js";
 import { checksumsOf } from "../../fingerprints.js";
 import { isTla, withProposal, withText } from "../../spec-texts.js";
 import type { SpecInput, Walk } from "../../types.js";

@@ -1,5 +1,5 @@
-import { dataNamesOf } from "../../../src/report/sharing/data-names.js";
-import { withShortPaths } from "../../../src/report/sharing/short-paths.js";
+import { dataNamesOf } from "../../../src/check/report/sharing/data-names.js";
+import { withShortPaths } from "../../../src/check/report/sharing/short-paths.js";
 import { checksumsOf } from "../../fingerprints.js";
 import { isTla } from "../../spec-texts.js";
 import { otherTexts } from "../../worker/spec-files.js";

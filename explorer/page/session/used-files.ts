@@ -1,5 +1,5 @@
-import { resolvePath } from "../../../src/base/sources/paths.js";
-import { otherFiles } from "../../../src/steps/syntax/spec-graph.js";
+import { resolvePath } from "../../../src/core/base/sources/paths.js";
+import { otherFiles } from "../../../src/core/language/syntax/spec-graph.js";
 import { configOf, isTla, textOf } from "../../spec-texts.js";
 import { tlaTokens } from "../../tla-tokens.js";
 import type { SpecInput } from "../../types.js";

@@ -1,6 +1,6 @@
 import type { StepperState } from "everystep";
 import { useEffect, useState } from "preact/hooks";
-import type { Shown } from "../../../src/engine/result.js";
+import type { Shown } from "../../../src/core/contracts/result.js";
 import type { SpecInput } from "../../types.js";
 import type { ExpressionValues } from "../../worker/queries.js";
 import { messageOf, type Session } from "../session/session.js";

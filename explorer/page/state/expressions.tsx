@@ -1,8 +1,8 @@
 import { useSignal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
-import type { Shown } from "../../../src/engine/result.js";
-import { hasForm } from "../../../src/report/plain-data.js";
-import { formatShown } from "../../../src/report/trace-table.js";
+import { formatShown } from "../../../src/check/report/trace-table.js";
+import type { Shown } from "../../../src/core/contracts/result.js";
+import { hasForm } from "../../../src/core/report/plain-data.js";
 import type { Session } from "../session/session.js";
 import { Prose } from "../widgets/prose.jsx";
 import { useExpressionValues } from "./expression-values.js";

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { pluralize } from "../../../src/report/phrases.js";
+import { pluralize } from "../../../src/core/report/phrases.js";
 import type { FindResult } from "../../worker/queries.js";
 import { messageOf, type Session } from "../session/session.js";
 import { Prose } from "../widgets/prose.jsx";

@@ -1,4 +1,4 @@
-import { isSameDatum } from "../../../src/report/plain-data.js";
+import { isSameDatum } from "../../../src/core/report/plain-data.js";
 import type { SpecInput } from "../../types.js";
 import type { Session } from "../session/session.js";
 import { useReply } from "../widgets/use-reply.js";

@@ -1,7 +1,7 @@
 import { signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
-import { type Dagre, LINE_HEIGHT, layOutGraph, reservedHeightOf } from "../../../src/pictures/pointer-graph.js";
-import type { Graph } from "../../../src/report/state-tables/blocks.js";
+import type { Graph } from "../../../src/check/report/state-tables/blocks.js";
+import { type Dagre, LINE_HEIGHT, layOutGraph, reservedHeightOf } from "../../../src/tools/pictures/pointer-graph.js";
 
 const dagre = signal<Dagre | undefined>(undefined);
 

@@ -1,5 +1,4 @@
 import { Fragment } from "preact";
-import { pluralize } from "../../../src/report/phrases.js";
 import {
   type Heading,
   type Row,
@@ -7,8 +6,9 @@ import {
   sum,
   type Table,
   type TableCell,
-} from "../../../src/report/state-tables/blocks.js";
-import type { Cell, Elements } from "../../../src/report/state-tables/cell.js";
+} from "../../../src/check/report/state-tables/blocks.js";
+import type { Cell, Elements } from "../../../src/check/report/state-tables/cell.js";
+import { pluralize } from "../../../src/core/report/phrases.js";
 import { actorClass } from "../trace/actors.js";
 
 /** More idle keys than these are only counted. */

@@ -1,7 +1,7 @@
 import { signal } from "@preact/signals";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { Block } from "../../../src/report/state-tables/blocks.js";
-import { type StateLayout, StateTables } from "../../../src/report/state-tables/state-tables.js";
+import type { Block } from "../../../src/check/report/state-tables/blocks.js";
+import { type StateLayout, StateTables } from "../../../src/check/report/state-tables/state-tables.js";
 import { hasDetails } from "../layout.js";
 import type { Session, Shown } from "../session/session.js";
 import { useReply } from "../widgets/use-reply.js";

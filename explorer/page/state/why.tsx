@@ -1,5 +1,5 @@
-import { truncate } from "../../../src/report/printable-text.js";
-import { describeRising } from "../../../src/report/rising-loop.js";
+import { describeRising } from "../../../src/check/report/rising-loop.js";
+import { truncate } from "../../../src/core/report/printable-text.js";
 import { activeTab, hasDetails, MAX_DRAWN_STEPS } from "../layout.js";
 import { isVisible } from "../panels.js";
 import type { Session, Shown } from "../session/session.js";

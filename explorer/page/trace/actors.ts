@@ -1,8 +1,8 @@
 import type { Causality, TraceStep } from "everystep";
-import { isOfMemory } from "../../../src/engine/memory/buffers.js";
-import { laneFinder } from "../../../src/report/messages/space-time-diagram.js";
-import { keysOf } from "../../../src/report/untyped-values.js";
-import { formatDatum } from "../../../src/report/values.js";
+import { laneFinder } from "../../../src/check/report/messages/space-time-diagram.js";
+import { isOfMemory } from "../../../src/core/contracts/memory/buffers.js";
+import { keysOf } from "../../../src/core/report/untyped-values.js";
+import { formatDatum } from "../../../src/core/report/values.js";
 import { PALETTE } from "../../palette.js";
 import type { Walk } from "../../types.js";
 import type { View } from "../../worker/describe-state.js";

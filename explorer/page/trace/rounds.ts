@@ -1,4 +1,4 @@
-import { laneOf } from "../../../src/report/messages/step-lane.js";
+import { laneOf } from "../../../src/check/report/messages/step-lane.js";
 import type { Walk } from "../../types.js";
 
 /** Returns the last state of each round. In a round, different participants take steps of the same action or label. */

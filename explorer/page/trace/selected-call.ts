@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import type { HistoryCall } from "../../../src/engine/history.js";
+import type { HistoryCall } from "../../../src/core/contracts/history.js";
 import type { Shown } from "../session/session.js";
 
 export const selectedCall = signal<HistoryCall | undefined>(undefined);

@@ -1,8 +1,8 @@
 import type { TraceStep } from "everystep";
-import { asLabelStep } from "../../../src/engine/label-step.js";
-import { formatBriefStep } from "../../../src/report/messages/message-label.js";
-import { sanitize } from "../../../src/report/printable-text.js";
-import { formatActor, formatChoices, formatLabels, formatStep } from "../../../src/report/step.js";
+import { formatBriefStep } from "../../../src/check/report/messages/message-label.js";
+import { asLabelStep } from "../../../src/core/contracts/label-step.js";
+import { sanitize } from "../../../src/core/report/printable-text.js";
+import { formatActor, formatChoices, formatLabels, formatStep } from "../../../src/core/report/step.js";
 
 /** A step that was taken: the sentence of the spec first, then its name in the colour of its participant. */
 export function StepName({ step: taken, hasChoices }: { readonly step: TraceStep; readonly hasChoices: boolean }) {

@@ -1,8 +1,8 @@
 import type { StepperStep } from "everystep";
-import type { Trace, TraceStep } from "../../../src/engine/result.js";
-import { drawSpaceTime } from "../../../src/report/messages/space-time-diagram.js";
-import { lazyAccountsOf, type StepAccount } from "../../../src/report/steps/step-account.js";
-import { formatOutcome } from "../../../src/report/steps/step-phrases.js";
+import { drawSpaceTime } from "../../../src/check/report/messages/space-time-diagram.js";
+import { lazyAccountsOf, type StepAccount } from "../../../src/check/report/steps/step-account.js";
+import { formatOutcome } from "../../../src/check/report/steps/step-phrases.js";
+import type { Trace, TraceStep } from "../../../src/core/contracts/result.js";
 import type { Shown } from "../session/session.js";
 
 /*

@@ -1,10 +1,10 @@
 import type { StepperStep, TraceStep } from "everystep";
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import { tagsOf } from "../../../src/report/messages/step-tags.js";
-import { formatLoopNote } from "../../../src/report/rising-loop.js";
-import type { StepAccount } from "../../../src/report/steps/step-account.js";
-import { phrasesOf, rowPhrasesOf } from "../../../src/report/steps/step-phrases.js";
-import { firstOfRow, formatNumbers, formatTickRow, isMerged } from "../../../src/report/steps/ticks.js";
+import { tagsOf } from "../../../src/check/report/messages/step-tags.js";
+import { formatLoopNote } from "../../../src/check/report/rising-loop.js";
+import type { StepAccount } from "../../../src/check/report/steps/step-account.js";
+import { phrasesOf, rowPhrasesOf } from "../../../src/check/report/steps/step-phrases.js";
+import { firstOfRow, formatNumbers, formatTickRow, isMerged } from "../../../src/check/report/steps/ticks.js";
 import { weaknessOf } from "../../induction/weakness.js";
 import type { Session, Shown } from "../session/session.js";
 import { moveFocus, rovingItem } from "../widgets/roving-focus.js";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
 import { compileSpec, modelsOf, specsIn, textOf } from "../../../test/support/models.js";
 import type { SpecInput } from "../../types.js";
 import { chromium, openBrowser, waitForVerdict } from "../open-browser.js";

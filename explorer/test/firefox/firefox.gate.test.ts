@@ -1,6 +1,6 @@
 import type { Page } from "puppeteer-core";
 import { afterEach, beforeAll, describe, expect, it } from "vitest";
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
 import { needs } from "../../../test/support/command.js";
 import { findFirefox } from "../browser.js";
 import { linkTo, poll, TIMEOUT_MS } from "../open-browser.js";

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { present } from "../../../src/base/present.js";
-import type { Outline } from "../../../src/engine/outline.js";
+import { present } from "../../../src/core/base/present.js";
+import type { Outline } from "../../../src/core/contracts/outline.js";
 import { everystep, type Outcome, root } from "../../../test/support/command.js";
 import { linkTo } from "../../page/session/link.js";
 import { type Opened, poll, waitForVerdict } from "../open-browser.js";
@@ -90,13 +90,13 @@ function editor({ folder, file, env }: Input): Answer {
 
 interface Library {
   readonly main: typeof import("../../../src/index.js");
-  readonly tla: typeof import("../../../src/languages/tla/index.js");
+  readonly tla: typeof import("../../../src/features/assembly/tla/index.js");
   readonly node: typeof import("../../../src/node/index.js");
-  readonly testing: typeof import("../../../src/conformance/index.js");
+  readonly testing: typeof import("../../../src/node/conformance/index.js");
 }
 
 async function library(call: (library: Library) => Promise<{ readonly status: string }>): Promise<Answer> {
-  const paths = ["index", "languages/tla/index", "node/index", "conformance/index"];
+  const paths = ["index", "features/assembly/tla/index", "node/index", "node/conformance/index"];
   const [main, tla, node, testing] = await Promise.all(paths.map((path) => import(`${root}dist/${path}.js`)));
   try {
     return answerOf(await call({ main, tla, node, testing }));
@@ -190,13 +190,13 @@ export const COLUMNS: readonly Column[] = [
   {
     name: "grade",
     kind: "search",
-    hosts: ["src/lab/check-quickly.ts", "src/lab/grade.ts"],
+    hosts: ["src/tools/lab/check-quickly.ts", "src/tools/lab/grade.ts"],
     answer: (input) => grade(input, false),
   },
   {
     name: "mutate",
     kind: "search",
-    hosts: ["src/mutate/budget.ts", "src/mutate/subject.ts", "src/mutate/tla-subject.ts"],
+    hosts: ["src/tools/mutate/budget.ts", "src/tools/mutate/subject.ts", "src/tools/mutate/tla-subject.ts"],
     answer: (input) => mutate(withoutMark(input)),
   },
   {
@@ -207,7 +207,7 @@ export const COLUMNS: readonly Column[] = [
   },
   { name: "proveFile", kind: "proof", hosts: [], answer: ofFile("proveFile") },
   { name: "page proof", kind: "proof", hosts: ["explorer/worker/proof.ts"], answer: (input) => page(input, true) },
-  { name: "grade proof", kind: "proof", hosts: ["src/lab/run-proof.ts"], answer: (input) => grade(input, true) },
+  { name: "grade proof", kind: "proof", hosts: ["src/tools/lab/run-proof.ts"], answer: (input) => grade(input, true) },
   { name: "induct", kind: "proof", hosts: ["src/cli/induct.ts"], answer: ofSteps(induct) },
   { name: "simulate", kind: "runs", hosts: ["src/cli/simulate.ts"], answer: ofCommand("simulate", "--seed", "1") },
   { name: "library runs", kind: "runs", hosts: [], answer: ofText("simulate") },
@@ -218,5 +218,5 @@ export const COLUMNS: readonly Column[] = [
     answer: ofSteps(ofCommand("check", "--run", "r")),
   },
   { name: "conform", kind: "runs", hosts: ["src/cli/conformance.ts"], answer: conform },
-  { name: "testProgram", kind: "runs", hosts: ["src/conformance/test-program.ts"], answer: testProgram },
+  { name: "testProgram", kind: "runs", hosts: ["src/node/conformance/test-program.ts"], answer: testProgram },
 ];

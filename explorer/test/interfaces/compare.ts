@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
 import { needs } from "../../../test/support/command.js";
 import { temporaryFolder } from "../../../test/support/files.js";
 import { textOf } from "../../../test/support/models.js";

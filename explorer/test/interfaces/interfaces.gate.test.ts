@@ -43,16 +43,16 @@ describe("a host", () => {
 
   it("starts a search only through `decide`", () => {
     const searches =
-      /^src\/(agenda\/check|check\/check-claims|check\/caveats|check\/simulation\/simulate-hangs|node\/check-within|node\/prove-in-thread|prove\/prove|prove\/table\/proof-table)\.ts$/;
+      /^src\/(features\/assembly\/(check|simulate-hangs)|check\/(check-claims|caveats)|node\/(check-within|prove-in-thread)|tools\/prove\/(prove|table\/proof-table))\.ts$/;
     const starts = (path: string) =>
       importedFiles(path, withoutTypeImports(textOf(path))).some((each) => searches.test(each));
-    const hosts = SOURCE.filter((path) => /^(src\/(cli|node|lab|mutate|conformance|library)|explorer)/.test(path));
+    const hosts = SOURCE.filter((path) => /^(src\/(cli|node|tools\/(lab|mutate)|library)|explorer)/.test(path));
     expect(hosts.filter((path) => starts(path) && !callers.includes(path))).toEqual([
       // It has the statuses of TLC.
       "src/cli/tlc/search.ts",
       // These find hints and notes for a grade that is decided.
-      "src/lab/hint.ts",
-      "src/lab/new-remarks.ts",
+      "src/tools/lab/hint.ts",
+      "src/tools/lab/new-remarks.ts",
       // These are the searches that hosts lend.
       "src/node/check-within.ts",
       "src/node/proof-thread.ts",

@@ -1,5 +1,5 @@
-import { present } from "../../../src/base/present.js";
-import { rewriteModule } from "../../../src/languages/tla/index.js";
+import { present } from "../../../src/core/base/present.js";
+import { rewriteModule } from "../../../src/features/assembly/tla/index.js";
 
 /*
  * The inputs of the comparison. So that each interface can take them, all have a step `Step` that flips `on`, and a
@@ -67,13 +67,13 @@ export const ROWS: readonly Row[] = [
   {
     name: "steps: a swallowed line",
     kind: "text",
-    cause: "src/base/soft-breaks.ts",
+    cause: "src/core/base/soft-breaks.ts",
     files: steps("invariant Safe: on or not on // and\vinvariant Off: not on"),
   },
   {
     name: "steps: a swallowed line in a refined spec",
     kind: "search",
-    cause: "src/steps/compile.ts",
+    cause: "src/features/assembly/steps/compile.ts",
     files: steps('refines Safe from "a.steps"', {
       others: { "a.steps": "spec Safe\nvar on: bool = false\naction Step {\n// if\vwhen not on\non := not on }" },
     }),
@@ -81,7 +81,7 @@ export const ROWS: readonly Row[] = [
   {
     name: "steps: a prime without effect",
     kind: "text",
-    cause: "src/steps/lower/kept-values.ts",
+    cause: "src/core/language/lower/kept-values.ts",
     files: steps("step invariant Safe: let old = on: old' == old"),
   },
   {
@@ -109,7 +109,7 @@ export const ROWS: readonly Row[] = [
   {
     name: "steps: a bug between ticks",
     kind: "search",
-    cause: "src/doubts/half-ticks/violation.ts",
+    cause: "src/features/time/half-ticks/violation.ts",
     files: steps("var isLate: bool = false\nvar t: time = now\ninvariant Safe: not isLate", {
       step: `${STEP}\naction Slip { when now > t and now < t + 1  isLate := true }`,
     }),
@@ -117,7 +117,7 @@ export const ROWS: readonly Row[] = [
   {
     name: "steps: a count of whole ticks",
     kind: "search",
-    cause: "src/doubts/half-ticks/doubt.ts",
+    cause: "src/features/time/half-ticks/doubt.ts",
     files: steps("var t: time = now\nvar age: 0..3 = 0\ninvariant Safe: age != 1 or now >= t + 1", {
       step: `${STEP}\naction Slip { age := min(now - t, 3) }`,
     }),
@@ -132,7 +132,7 @@ export const ROWS: readonly Row[] = [
   {
     name: "steps: a failed step that stops time",
     kind: "false",
-    cause: "src/check/outcome/grant-holds.ts",
+    cause: "src/core/verdict/grant-holds.ts",
     files: steps("var t: time = now\ninvariant Safe: now < t + 3", {
       step: `${STEP}\naction Slip within 1 { assert false }`,
     }),
@@ -140,7 +140,7 @@ export const ROWS: readonly Row[] = [
   {
     name: "steps: a fair step that copies an old instant",
     kind: "search",
-    cause: "src/steps/time/copies.ts",
+    cause: "src/features/time/copies.ts",
     files: steps("var a: time = now - 1\nvar b: time = now - 2\nvar n: 0..1 = 0\nproperty Safe: eventually n == 1", {
       step: `${STEP}\nfair action Slip { either { let old = a  a := b  b := old } or { n := 1 } }`,
     }),
@@ -247,7 +247,7 @@ export const ROWS: readonly Row[] = [
   {
     name: "TLA+: a set beyond our limit",
     kind: "search",
-    cause: "src/engine/remarks/gap.ts",
+    cause: "src/core/contracts/remarks/gap.ts",
     files: tla(`EXTENDS Naturals, Sequences\n${FLIPS}\nSafe == on => Len([n \\in 1..99999999 |-> on]) > 0`),
   },
   {

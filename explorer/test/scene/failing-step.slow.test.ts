@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
 import { chromium, expectText, linkTo, openBrowser, poll, resize, showTab } from "../open-browser.js";
 import { button, expectStanding, expectWords, move } from "./game-moves.js";
 

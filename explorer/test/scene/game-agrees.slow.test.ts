@@ -1,7 +1,7 @@
 import { check } from "everystep";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/present.js";
-import { selectClaims } from "../../../src/check/select-claims.js";
+import { present } from "../../../src/core/base/present.js";
+import { selectClaims } from "../../../src/core/verdict/select-claims.js";
 import { textOf } from "../../../test/support/models.js";
 import type { SpecInput, Walk } from "../../types.js";
 import { stepperOf } from "../../worker/compile.js";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
 import { check, compile, createStepper } from "../../../src/index.js";
 import { modelOf } from "../../worker/compile.js";
 import { standingOf } from "../../worker/game/standing.js";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
 import { hintOf } from "../../game/hint.js";
 import type { LastMove, SpecInput, Walk } from "../../types.js";
 import { stepperOf } from "../../worker/compile.js";
@@ -366,7 +366,7 @@ action Tell { pick v in 1..2 { told[1] := v  told[2] := v } }`);
 });
 
 describe("a loop whose tickets grow", () => {
-  const path = new URL("../../../test/steps/stamps/rising/hangs/bakery_newest.steps", import.meta.url);
+  const path = new URL("../../../test/features/endless/stamps/rising/hangs/bakery_newest.steps", import.meta.url);
   const bakery = specOf(readFileSync(path, "utf8"));
   const round = ["P(2): draw", "P(2): wait", "P(2): cs", "P(3): draw", "P(3): wait", "P(3): cs"];
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/present.js";
 import { compareExpectations } from "../../../src/check/expectations.js";
+import { present } from "../../../src/core/base/present.js";
 import { check, compile, createStepper } from "../../../src/index.js";
 import { textOf } from "../../../test/support/models.js";
 import { checksumsOf } from "../../fingerprints.js";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
 import { tableOf } from "../../diagrams/frame-table.js";
 import { parsePath } from "../../page/session/link.js";
 import type { SpecInput, Walk } from "../../types.js";

@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
 import { checksumsOf } from "../../fingerprints.js";
 import { Session } from "../../page/session/session.js";
 import { calls } from "../../worker/calls.js";

@@ -1,7 +1,7 @@
 import { globSync } from "node:fs";
 import { expect, it } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { detailOf, stateFingerprint, stepFingerprint } from "../../fingerprints.js";
 import type { SpecInput, Walk } from "../../types.js";
 import { stepperOf } from "../../worker/compile.js";

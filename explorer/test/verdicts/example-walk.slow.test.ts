@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
 import { textOf } from "../../../test/support/models.js";
 import { stepperOf } from "../../worker/compile.js";
 import { exampleWalk } from "../../worker/example-walk.js";

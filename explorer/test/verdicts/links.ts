@@ -1,6 +1,6 @@
 import { expect } from "vitest";
-import { present } from "../../../src/base/present.js";
-import { otherFiles } from "../../../src/steps/syntax/spec-graph.js";
+import { present } from "../../../src/core/base/present.js";
+import { otherFiles } from "../../../src/core/language/syntax/spec-graph.js";
 import { projectFiles } from "../../../test/support/files.js";
 import { compileSpec, readerFor, textOf } from "../../../test/support/models.js";
 import { render } from "../../../website/manual/markdown.js";

@@ -1,13 +1,13 @@
 import type { StepperState, StepperStep } from "everystep";
-import { present } from "../../../src/base/present.js";
-import { selectClaims } from "../../../src/check/select-claims.js";
-import { asLabelStep } from "../../../src/engine/label-step.js";
-import type { ClaimOutline, Outline } from "../../../src/engine/outline.js";
-import { engineOf } from "../../../src/explore/engine-of.js";
-import type { Stepper } from "../../../src/explore/stepper.js";
-import { formatOneLine } from "../../../src/report/explain-violation.js";
-import { isSameDatum } from "../../../src/report/plain-data.js";
-import { sanitize } from "../../../src/report/printable-text.js";
+import { formatOneLine } from "../../../src/check/report/explain-violation.js";
+import { present } from "../../../src/core/base/present.js";
+import { asLabelStep } from "../../../src/core/contracts/label-step.js";
+import type { ClaimOutline, Outline } from "../../../src/core/contracts/outline.js";
+import { isSameDatum } from "../../../src/core/report/plain-data.js";
+import { sanitize } from "../../../src/core/report/printable-text.js";
+import { selectClaims } from "../../../src/core/verdict/select-claims.js";
+import { engineOf } from "../../../src/tools/stepping/engine-of.js";
+import type { Stepper } from "../../../src/tools/stepping/stepper.js";
 import type { SpecInput } from "../../types.js";
 
 /* Which claims decide a game. */

@@ -1,11 +1,11 @@
 import type { StepperState, StepperStep } from "everystep";
-import { abridgeList } from "../../../src/engine/remarks/phrases.js";
-import { resultOrFault } from "../../../src/engine/transition-system.js";
-import { engineOf } from "../../../src/explore/engine-of.js";
-import type { Stepper } from "../../../src/explore/stepper.js";
-import { formatProcess } from "../../../src/report/algorithm-state.js";
-import { joinWords } from "../../../src/report/phrases.js";
-import { formatStep } from "../../../src/report/step.js";
+import { abridgeList } from "../../../src/core/contracts/remarks/phrases.js";
+import { resultOrFault } from "../../../src/core/contracts/transition-system.js";
+import { formatProcess } from "../../../src/core/report/algorithm-state.js";
+import { joinWords } from "../../../src/core/report/phrases.js";
+import { formatStep } from "../../../src/core/report/step.js";
+import { engineOf } from "../../../src/tools/stepping/engine-of.js";
+import type { Stepper } from "../../../src/tools/stepping/stepper.js";
 import type { SpecInput } from "../../types.js";
 import { stepperOf } from "../compile.js";
 

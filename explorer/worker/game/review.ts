@@ -1,10 +1,10 @@
-import { selectClaims } from "../../../src/check/select-claims.js";
-import type { Outline } from "../../../src/engine/outline.js";
-import { drawSpaceTime } from "../../../src/report/messages/space-time-diagram.js";
-import { formatStep } from "../../../src/report/step.js";
-import { lazyAccountsOf } from "../../../src/report/steps/step-account.js";
-import { rowPhrasesOf } from "../../../src/report/steps/step-phrases.js";
-import { inLanguage } from "../../../src/report/values.js";
+import { drawSpaceTime } from "../../../src/check/report/messages/space-time-diagram.js";
+import { lazyAccountsOf } from "../../../src/check/report/steps/step-account.js";
+import { rowPhrasesOf } from "../../../src/check/report/steps/step-phrases.js";
+import type { Outline } from "../../../src/core/contracts/outline.js";
+import { formatStep } from "../../../src/core/report/step.js";
+import { inLanguage } from "../../../src/core/report/values.js";
+import { selectClaims } from "../../../src/core/verdict/select-claims.js";
 import type { SpecInput, Walk } from "../../types.js";
 import { compileSpec, stepperOf } from "../compile.js";
 

@@ -1,9 +1,9 @@
 import type { StepperStep } from "everystep";
-import { castOf } from "../../../src/pictures/scene/cast.js";
-import { type Cut, faultsOf } from "../../../src/pictures/scene/faults.js";
-import type { Letter } from "../../../src/pictures/scene/letters.js";
-import { drawSpaceTime } from "../../../src/report/messages/space-time-diagram.js";
-import { inLanguage } from "../../../src/report/values.js";
+import { drawSpaceTime } from "../../../src/check/report/messages/space-time-diagram.js";
+import { inLanguage } from "../../../src/core/report/values.js";
+import { castOf } from "../../../src/tools/pictures/scene/cast.js";
+import { type Cut, faultsOf } from "../../../src/tools/pictures/scene/faults.js";
+import type { Letter } from "../../../src/tools/pictures/scene/letters.js";
 import type { SpecInput, Walk } from "../../types.js";
 import { stepperOf } from "../compile.js";
 import { lookAhead } from "../game.js";

@@ -1,6 +1,6 @@
-import { groupBy } from "../../../src/report/plain-data.js";
-import type { StepAccount } from "../../../src/report/steps/step-account.js";
-import { formatBrief, formatDatum } from "../../../src/report/values.js";
+import type { StepAccount } from "../../../src/check/report/steps/step-account.js";
+import { groupBy } from "../../../src/core/report/plain-data.js";
+import { formatBrief, formatDatum } from "../../../src/core/report/values.js";
 
 /*
  * Finds the independent choices of a step. If its branches give each of several listeners one of some values, in every

@@ -1,5 +1,5 @@
-import type { Outline } from "../../../src/engine/outline.js";
-import { formatRun, type RunOfSteps } from "../../../src/explore/run-text.js";
+import type { Outline } from "../../../src/core/contracts/outline.js";
+import { formatRun, type RunOfSteps } from "../../../src/tools/stepping/run-text.js";
 import type { SpecInput, Walk } from "../../types.js";
 import { stepperOf } from "../compile.js";
 import { standingOf, type Win } from "./standing.js";

@@ -1,12 +1,12 @@
-import { present } from "../../base/present.js";
-import { isRequested } from "../../engine/cut.js";
-import { type Combination, formatCombination } from "../../engine/language/combinations.js";
-import { type Gap, gapsOf } from "../../engine/remarks/gap.js";
-import type { CheckResult, ClaimResult, CombinationVerdict } from "../../engine/result.js";
-import type { Fault } from "../../engine/transition-system.js";
+import { present } from "../../core/base/present.js";
+import { isRequested } from "../../core/contracts/cut.js";
+import { type Combination, formatCombination } from "../../core/contracts/language/combinations.js";
+import { type Gap, gapsOf } from "../../core/contracts/remarks/gap.js";
+import type { CheckResult, ClaimResult, CombinationVerdict } from "../../core/contracts/result.js";
+import type { Fault } from "../../core/contracts/transition-system.js";
+import { isGranted } from "../../core/verdict/grant-holds.js";
 import { withTimeLimit } from "../clock.js";
 import { withRemarksOfOther } from "../outcome/carry-remarks.js";
-import { isGranted } from "../outcome/grant-holds.js";
 import { listUnrefuted, withUnfinished } from "../outcome/unfinished.js";
 import type { Joining, Way } from "./way.js";
 

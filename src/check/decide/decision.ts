@@ -1,4 +1,4 @@
-import type { Status } from "../../engine/result.js";
+import type { Status } from "../../core/contracts/result.js";
 
 declare const brand: unique symbol;
 

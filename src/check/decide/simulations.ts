@@ -1,5 +1,5 @@
-import { type Gap, gapsOf } from "../../engine/remarks/gap.js";
-import type { SimulationResult } from "../../engine/simulation-result.js";
+import { type Gap, gapsOf } from "../../core/contracts/remarks/gap.js";
+import type { SimulationResult } from "../../core/contracts/simulation-result.js";
 import { listErrors } from "./checks.js";
 import type { Way } from "./way.js";
 

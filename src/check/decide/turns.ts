@@ -1,5 +1,5 @@
-import { present } from "../../base/present.js";
-import { allExcluded, type Combination } from "../../engine/language/combinations.js";
+import { present } from "../../core/base/present.js";
+import { allExcluded, type Combination } from "../../core/contracts/language/combinations.js";
 import type { Decided, Verdict } from "./decision.js";
 import { recall } from "./recall.js";
 

@@ -1,8 +1,8 @@
-import type { PlusCalUsed } from "../../base/pluscal.js";
-import type { Combination } from "../../engine/language/combinations.js";
-import type { Gap } from "../../engine/remarks/gap.js";
-import type { CombinationVerdict, Status } from "../../engine/result.js";
-import type { Fault } from "../../engine/transition-system.js";
+import type { PlusCalUsed } from "../../core/base/pluscal.js";
+import type { Combination } from "../../core/contracts/language/combinations.js";
+import type { Gap } from "../../core/contracts/remarks/gap.js";
+import type { CombinationVerdict, Status } from "../../core/contracts/result.js";
+import type { Fault } from "../../core/contracts/transition-system.js";
 
 export interface Result {
   readonly status?: string;

@@ -1,6 +1,6 @@
-import { languageOf } from "../../engine/abi/language.js";
-import type { Outline } from "../../engine/outline.js";
-import type { CheckResult } from "../../engine/result.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import type { CheckResult } from "../../core/contracts/result.js";
+import { languageOf } from "../../speed/language.js";
 import { withCaveats } from "../caveats.js";
 import { searchToEnd } from "../check-claims.js";
 import type { Clock } from "../clock.js";

@@ -5,8 +5,8 @@
 
 /**
  * A further search may do `growth` times the work of the first one, and the spare work, which takes a few seconds. The
- * units are those of base/meter.ts, or for `.steps` evaluated nodes. Each further state adds `perState`, so a search
- * whose states have an ordinary cost reaches its limit on states.
+ * units are those of core/base/meter.ts, or for `.steps` evaluated nodes. Each further state adds `perState`, so a
+ * search whose states have an ordinary cost reaches its limit on states.
  */
 export const WORK = {
   growth: 32,

@@ -1,8 +1,8 @@
-import { languageOf } from "../../engine/abi/language.js";
-import type { CheckResult } from "../../engine/result.js";
+import type { CheckResult } from "../../core/contracts/result.js";
+import { claimResults } from "../../core/verdict/claim-outcome.js";
+import { withGapsOfFailures } from "../../core/verdict/false-alarms.js";
+import { languageOf } from "../../speed/language.js";
 import { describeFaults, headOf } from "../build-result.js";
-import { claimResults } from "../outcome/claim-outcome.js";
-import { withGapsOfFailures } from "../outcome/false-alarms.js";
 import type { PreparedCheck } from "../prepare.js";
 import type { SearchedCheck } from "../running/plan.js";
 import { undecidedResult } from "../undecided-result.js";

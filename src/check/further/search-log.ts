@@ -1,15 +1,15 @@
-import { engineFactoryOf, languageOf } from "../../engine/abi/language.js";
-import type { Outline } from "../../engine/outline.js";
-import { listRemarks, subjectOf } from "../../engine/remark.js";
-import { migrateResult, type StoredCheck } from "../../engine/remarks/migration.js";
-import { type CheckResult, listSelected } from "../../engine/result.js";
-import type { Checkpoint, CheckpointWriter, EarlierSearch } from "../../search/packed/checkpoint.js";
-import { specChecksum } from "../../search/packed/snapshot.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import { listRemarks, subjectOf } from "../../core/contracts/remark.js";
+import { type CheckResult, listSelected } from "../../core/contracts/result.js";
+import { selectClaims } from "../../core/verdict/select-claims.js";
+import { engineFactoryOf, languageOf } from "../../speed/language.js";
+import type { Checkpoint, CheckpointWriter, EarlierSearch } from "../../speed/search/packed/checkpoint.js";
+import { specChecksum } from "../../speed/search/packed/snapshot.js";
 import { type Clock, startClock } from "../clock.js";
 import type { Request } from "../options/request.js";
 import type { Role } from "../options/role.js";
 import { isResumable } from "../outcome/unfinished.js";
-import { selectClaims } from "../select-claims.js";
+import { migrateResult, type StoredCheck } from "../remarks/migration.js";
 
 /*
  * The results of the searches of one check, by their names. A checkpoint holds them beside the search that runs. A

@@ -1,7 +1,7 @@
-import { isFairTo } from "../../engine/finding.js";
-import type { Outline } from "../../engine/outline.js";
-import { listRemarks, type Remark, replaceRemarks, subjectOf } from "../../engine/remark.js";
-import type { CheckResult } from "../../engine/result.js";
+import { isFairTo } from "../../core/contracts/finding.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import { listRemarks, type Remark, replaceRemarks, subjectOf } from "../../core/contracts/remark.js";
+import type { CheckResult } from "../../core/contracts/result.js";
 import { checkClaims } from "../check-claims.js";
 import type { InternalOptions } from "../options.js";
 

@@ -1,10 +1,10 @@
-import { isStackOverflow } from "../../base/limits.js";
-import { asUnsupported } from "../../engine/abi/unsupported.js";
-import type { Amendment, CheckVariant, Question } from "../../engine/remarks/doubt.js";
-import type { CheckResult } from "../../engine/result.js";
+import { isStackOverflow } from "../../core/base/limits.js";
+import { asUnsupported } from "../../core/contracts/language/unsupported.js";
+import type { Amendment, CheckVariant, Question } from "../../core/contracts/remarks/doubt.js";
+import type { CheckResult } from "../../core/contracts/result.js";
+import { isGranted } from "../../core/verdict/grant-holds.js";
 import { type Clock, startClock } from "../clock.js";
 import { type Check, type Options, type Request, splitOptions } from "../options.js";
-import { isGranted } from "../outcome/grant-holds.js";
 import { withSmallStack, withUnfinished } from "../outcome/unfinished.js";
 import type { SearchSize } from "../running/pauses.js";
 import { COPIES, GRACE } from "./budgets.js";

@@ -1,7 +1,7 @@
-import { closureOf } from "../../base/closure.js";
-import { languageOf } from "../../engine/abi/language.js";
-import type { StepTerms, TermKind } from "../../engine/language.js";
-import type { Outline } from "../../engine/outline.js";
+import { closureOf } from "../../core/base/closure.js";
+import type { StepTerms, TermKind } from "../../core/contracts/language.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import { languageOf } from "../../speed/language.js";
 import { lastNameOf, numberOf, type VariablePart } from "./parts.js";
 
 /*

@@ -1,11 +1,11 @@
-import type { Span } from "../../base/source.js";
-import { languageOf } from "../../engine/abi/language.js";
-import { type Datum, partsOf } from "../../engine/datum.js";
-import type { Engine } from "../../engine/engine.js";
-import type { Comparison } from "../../engine/language.js";
-import type { Outline } from "../../engine/outline.js";
-import { componentsOf, isUnboundedInt, type Type } from "../../engine/types.js";
-import { stepTo } from "../../search/path.js";
+import type { Span } from "../../core/base/source.js";
+import { type Datum, partsOf } from "../../core/contracts/datum.js";
+import type { Engine } from "../../core/contracts/engine.js";
+import type { Comparison } from "../../core/contracts/language.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import { componentsOf, isUnboundedInt, type Type } from "../../core/contracts/types.js";
+import { stepTo } from "../../core/search/path.js";
+import { languageOf } from "../../speed/language.js";
 
 /*
  * Splits variables into the parts that can grow on their own. A function of records has one part for each field:

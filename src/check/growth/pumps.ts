@@ -1,7 +1,7 @@
-import { present } from "../../base/present.js";
-import { type Datum, partsOf } from "../../engine/datum.js";
-import type { Engine } from "../../engine/engine.js";
-import type { Remark } from "../../engine/remark.js";
+import { present } from "../../core/base/present.js";
+import { type Datum, partsOf } from "../../core/contracts/datum.js";
+import type { Engine } from "../../core/contracts/engine.js";
+import type { Remark } from "../../core/contracts/remark.js";
 import { noteOnGrowth } from "./growth.js";
 import { ceilingOf } from "./limits.js";
 import { extentOf, isWithinGuard, listParts, type VariablePart, valuesOfPart } from "./parts.js";

@@ -1,15 +1,15 @@
-import { meter, OutOfWork, withinUnits } from "../../base/meter.js";
-import type { CompiledModel } from "../../engine/abi/abi.js";
-import { languageOf } from "../../engine/abi/language.js";
-import { noNodes } from "../../engine/abi/stored-layout.js";
-import type { Datum } from "../../engine/datum.js";
-import type { Engine } from "../../engine/engine.js";
-import { listRemarks, type Remark, replaceRemarks } from "../../engine/remark.js";
-import type { CheckResult } from "../../engine/result.js";
-import type { TimeSliced } from "../../engine/time-slices.js";
-import { InterpretedWalker } from "../../search/walk/interpreted-walker.js";
-import { Walk } from "../../search/walk/random-walk.js";
-import type { FastWalker, Simulation, SimulationSettings } from "../../search/walk/simulation.js";
+import { meter, OutOfWork, withinUnits } from "../../core/base/meter.js";
+import type { Datum } from "../../core/contracts/datum.js";
+import type { Engine } from "../../core/contracts/engine.js";
+import { listRemarks, type Remark, replaceRemarks } from "../../core/contracts/remark.js";
+import type { CheckResult } from "../../core/contracts/result.js";
+import type { TimeSliced } from "../../core/contracts/time-slices.js";
+import type { CompiledModel } from "../../speed/abi/abi.js";
+import { noNodes } from "../../speed/abi/stored-layout.js";
+import { languageOf } from "../../speed/language.js";
+import { InterpretedWalker } from "../../speed/search/walk/interpreted-walker.js";
+import { Walk } from "../../speed/search/walk/random-walk.js";
+import type { FastWalker, Simulation, SimulationSettings } from "../../speed/search/walk/simulation.js";
 import { type Gain, growthInRun, labelOf, type RunGrowth, withoutGrowth } from "./growth.js";
 import { notePumps } from "./pumps.js";
 

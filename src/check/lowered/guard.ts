@@ -1,13 +1,17 @@
-import { meter } from "../../base/meter.js";
-import { present } from "../../base/present.js";
-import { claimKinds, FALSE, FAULT } from "../../engine/abi/abi.js";
-import { Unsupported } from "../../engine/abi/unsupported.js";
-import type { Engine } from "../../engine/engine.js";
-import { type Fault, type Truth, visitBranches } from "../../engine/transition-system.js";
-import { OrbitSystem } from "../../search/orbit-system.js";
-import { type Expansion, MAX_SAMPLED_BRANCHES, type SearchListener } from "../../search/packed/search-listener.js";
-import { stepTo } from "../../search/path.js";
-import type { Verdicts } from "../../search/verdicts.js";
+import { meter } from "../../core/base/meter.js";
+import { present } from "../../core/base/present.js";
+import type { Engine } from "../../core/contracts/engine.js";
+import { Unsupported } from "../../core/contracts/language/unsupported.js";
+import { type Fault, type Truth, visitBranches } from "../../core/contracts/transition-system.js";
+import { stepTo } from "../../core/search/path.js";
+import type { Verdicts } from "../../core/search/verdicts.js";
+import { claimKinds, FALSE, FAULT } from "../../speed/abi/abi.js";
+import { OrbitSystem } from "../../speed/search/orbit-system.js";
+import {
+  type Expansion,
+  MAX_SAMPLED_BRANCHES,
+  type SearchListener,
+} from "../../speed/search/packed/search-listener.js";
 
 /*
  * The budget for samples. The first credit is about 0.1 s of the evaluator. Each level adds the work that it would have

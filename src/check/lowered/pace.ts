@@ -1,6 +1,6 @@
-import { present } from "../../base/present.js";
-import { processorTime } from "../../base/processor-time.js";
-import type { SearchCounters } from "../../engine/search-counters.js";
+import { present } from "../../core/base/present.js";
+import { processorTime } from "../../core/base/processor-time.js";
+import type { SearchCounters } from "../../core/contracts/search-counters.js";
 
 const usedTime = (): number => processorTime() ?? performance.now();
 

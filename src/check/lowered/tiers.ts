@@ -1,5 +1,5 @@
-import { isForced, isSwitchedOff } from "../../base/shortcuts.js";
-import type { Work } from "../../engine/time-slices.js";
+import { isForced, isSwitchedOff } from "../../core/base/shortcuts.js";
+import type { Work } from "../../core/contracts/time-slices.js";
 import type { LoweringProfile } from "../outcome/profile.js";
 import { loweringBudget } from "./budget.js";
 import { type MoveOptions, MovingSearch, type Run } from "./move.js";

@@ -1,11 +1,11 @@
-import { limits } from "../../base/limits.js";
-import { present } from "../../base/present.js";
-import { FEW_ORDERS } from "../../engine/history.js";
-import { noteOn } from "../../engine/note.js";
-import { type Remark, withRemarks } from "../../engine/remark.js";
-import type { CheckResult, ClaimResult } from "../../engine/result.js";
+import { limits } from "../../core/base/limits.js";
+import { present } from "../../core/base/present.js";
+import { FEW_ORDERS } from "../../core/contracts/history.js";
+import { noteOn } from "../../core/contracts/note.js";
+import { type Remark, withRemarks } from "../../core/contracts/remark.js";
+import type { CheckResult, ClaimResult } from "../../core/contracts/result.js";
+import { statusOfClaims } from "../../core/verdict/grant-holds.js";
 import { withoutRemarksOnAllStates } from "../outcome/carry-remarks.js";
-import { statusOfClaims } from "../outcome/grant-holds.js";
 
 /* Names a monitor as the reason why a search did not finish. */
 

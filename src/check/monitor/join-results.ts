@@ -1,13 +1,13 @@
-import { present } from "../../base/present.js";
-import { emptiedClaimOf, IDLE_STEPS } from "../../engine/finding.js";
-import { PENDING } from "../../engine/history.js";
-import { NO_PLACE, noteOn } from "../../engine/note.js";
-import type { ClaimOutline } from "../../engine/outline.js";
-import { isInGroup, listRemarks, needsAllStates, type Remark, withRemarks } from "../../engine/remark.js";
-import { joinRemarks } from "../../engine/remarks/join.js";
-import type { CheckResult, ClaimResult } from "../../engine/result.js";
-import { locationOf } from "../../search/verdicts.js";
-import { statusOfClaims } from "../outcome/grant-holds.js";
+import { present } from "../../core/base/present.js";
+import { emptiedClaimOf, IDLE_STEPS } from "../../core/contracts/finding.js";
+import { PENDING } from "../../core/contracts/history.js";
+import { NO_PLACE, noteOn } from "../../core/contracts/note.js";
+import type { ClaimOutline } from "../../core/contracts/outline.js";
+import { isInGroup, listRemarks, needsAllStates, type Remark, withRemarks } from "../../core/contracts/remark.js";
+import type { CheckResult, ClaimResult } from "../../core/contracts/result.js";
+import { locationOf } from "../../core/search/verdicts.js";
+import { statusOfClaims } from "../../core/verdict/grant-holds.js";
+import { joinRemarks } from "../remarks/join.js";
 
 export type WhyUndecided = Partial<Pick<ClaimResult, "reason" | "isLeftAtViolation">>;
 

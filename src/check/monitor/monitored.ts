@@ -1,9 +1,9 @@
-import type { ClaimKind } from "../../base/claims.js";
-import { languageOf } from "../../engine/abi/language.js";
-import type { Monitored } from "../../engine/language.js";
-import type { ClaimOutline, Outline } from "../../engine/outline.js";
-import type { CheckResult, Choices, ClaimResult, Trace } from "../../engine/result.js";
-import { selectClaims } from "../select-claims.js";
+import type { ClaimKind } from "../../core/base/claims.js";
+import type { Monitored } from "../../core/contracts/language.js";
+import type { ClaimOutline, Outline } from "../../core/contracts/outline.js";
+import type { CheckResult, Choices, ClaimResult, Trace } from "../../core/contracts/result.js";
+import { selectClaims } from "../../core/verdict/select-claims.js";
+import { languageOf } from "../../speed/language.js";
 
 /* Adds the monitors of `linearizable` claims to a model, and removes them from what a search or a walk has found. */
 

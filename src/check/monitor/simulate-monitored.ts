@@ -1,8 +1,8 @@
-import { PENDING } from "../../engine/history.js";
-import type { Monitored } from "../../engine/language.js";
-import type { Outline } from "../../engine/outline.js";
-import { withRemarks } from "../../engine/remark.js";
-import type { SimulationResult } from "../../engine/simulation-result.js";
+import { PENDING } from "../../core/contracts/history.js";
+import type { Monitored } from "../../core/contracts/language.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import { withRemarks } from "../../core/contracts/remark.js";
+import type { SimulationResult } from "../../core/contracts/simulation-result.js";
 import { restateFailures, restateTrace, withoutLinearizable } from "./monitored.js";
 
 /** @param share of the time limit */

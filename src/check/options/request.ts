@@ -1,5 +1,5 @@
-import type { Bounds } from "../../base/bounds.js";
-import type { ChosenModel } from "../../base/claims.js";
+import type { Bounds } from "../../core/base/bounds.js";
+import type { ChosenModel } from "../../core/base/claims.js";
 
 /*
  * What to check, and how far: `{ claims: ["Mutex"], maxStates: 10_000, seconds: 60 }`. It is plain data. Only the

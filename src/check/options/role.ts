@@ -1,4 +1,4 @@
-import type { Outline } from "../../engine/outline.js";
+import type { Outline } from "../../core/contracts/outline.js";
 
 /*
  * Why one search of a check runs, and what follows from that. It is plain data, and no user sets it. The first search

@@ -1,17 +1,17 @@
-import type { RepresentativeChoice } from "../../engine/language/representative-choice.js";
-import type { Outline } from "../../engine/outline.js";
-import type { Remark } from "../../engine/remark.js";
-import type { Bounded, CheckResult } from "../../engine/result.js";
-import type { ActionCounts } from "../../engine/search-counters.js";
-import type { Signal } from "../../engine/time-slices.js";
-import type { Checkpoint, CheckpointWriter } from "../../search/packed/checkpoint.js";
-import type { Threads } from "../../search/runtime/team.js";
-import type { Bounds } from "../../search/storage/memory-budget.js";
+import type { RepresentativeChoice } from "../../core/contracts/language/representative-choice.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import type { Remark } from "../../core/contracts/remark.js";
+import type { Bounded, CheckResult } from "../../core/contracts/result.js";
+import type { ActionCounts } from "../../core/contracts/search-counters.js";
+import type { Signal } from "../../core/contracts/time-slices.js";
+import type { Untraced } from "../../core/verdict/untraced.js";
+import type { Checkpoint, CheckpointWriter } from "../../speed/search/packed/checkpoint.js";
+import type { Threads } from "../../speed/search/runtime/team.js";
+import type { Bounds } from "../../speed/search/storage/memory-budget.js";
 import type { Deadline } from "../clock.js";
 import type { SearchLog } from "../further/search-log.js";
 import type { ViolationListener } from "../listing-search.js";
 import type { Profile } from "../outcome/profile.js";
-import type { Untraced } from "../outcome/untraced.js";
 import type { PausedSearch } from "../running/pauses.js";
 import type { StartedSearch, StartSearch } from "../search.js";
 import type { Request } from "./request.js";
@@ -96,7 +96,10 @@ export interface Listeners {
   readonly onProvisional?: ((result: CheckResult, seconds?: number) => void) | undefined;
   /** Called if the check has ended by itself, and with failures whenever their traces are about to be replayed. */
   readonly onDecided?: ((found?: Untraced) => void) | undefined;
-  /** Called if a search has listed all initial states: with their repetitions, and for these units of base/meter.ts. */
+  /**
+   * Called if a search has listed all initial states: with their repetitions, and for these units of
+   * core/base/meter.ts.
+   */
   readonly onListed?: ((branches: number, units: number) => void) | undefined;
   /** Called when a search is compiled, and when the claims are decided. `limit`: that of a running interpreter. */
   readonly onMemoryLimit?: ((limit: number | undefined) => void) | undefined;

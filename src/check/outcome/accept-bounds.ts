@@ -1,7 +1,7 @@
-import { type Bounds, includesBounds } from "../../base/bounds.js";
-import { gapsOf } from "../../engine/remarks/gap.js";
-import type { CheckResult, CheckVerdicts, ClaimResult, Rung } from "../../engine/result.js";
-import { grantHolds, statusOfClaims } from "./grant-holds.js";
+import { type Bounds, includesBounds } from "../../core/base/bounds.js";
+import { gapsOf } from "../../core/contracts/remarks/gap.js";
+import type { CheckResult, CheckVerdicts, ClaimResult, Rung } from "../../core/contracts/result.js";
+import { grantHolds, statusOfClaims } from "../../core/verdict/grant-holds.js";
 
 /*
  * With the line `bounded messages 3`, the author of a model accepts that no run with more messages is checked. So the

@@ -1,11 +1,11 @@
-import type { ArmSet } from "../../engine/arms.js";
-import { type AssumedFairness, remarksOnAssumed } from "../../engine/assumed.js";
-import type { Engine } from "../../engine/engine.js";
-import { hasAbstractFairness, type Outline } from "../../engine/outline.js";
-import { withRemarks } from "../../engine/remark.js";
-import type { CheckResult, ClaimResult } from "../../engine/result.js";
-import { demandsProgress } from "../../liveness/vacuity.js";
-import { isGranted } from "./grant-holds.js";
+import type { ArmSet } from "../../core/contracts/arms.js";
+import { type AssumedFairness, remarksOnAssumed } from "../../core/contracts/assumed.js";
+import type { Engine } from "../../core/contracts/engine.js";
+import { hasAbstractFairness, type Outline } from "../../core/contracts/outline.js";
+import { withRemarks } from "../../core/contracts/remark.js";
+import type { CheckResult, ClaimResult } from "../../core/contracts/result.js";
+import { isGranted } from "../../core/verdict/grant-holds.js";
+import { demandsProgress } from "../liveness/vacuity.js";
 
 /** Adds the fairness and the mailboxes that a result assumes. `arms`: those of its search. */
 export function withAssumed<S>(result: CheckResult, engine: Engine<S>, arms: ArmSet): CheckResult {

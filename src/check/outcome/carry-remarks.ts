@@ -1,7 +1,7 @@
 /* Carries remarks from the result of one search into that of the whole check. */
 
-import { emptiedClaimOf } from "../../engine/finding.js";
-import { NO_PLACE } from "../../engine/note.js";
+import { emptiedClaimOf } from "../../core/contracts/finding.js";
+import { NO_PLACE } from "../../core/contracts/note.js";
 import {
   isInGroup,
   listRemarks,
@@ -11,9 +11,9 @@ import {
   remarkOn,
   replaceRemarks,
   withoutRemarks,
-} from "../../engine/remark.js";
-import { joinRemarks } from "../../engine/remarks/join.js";
-import type { CheckResult } from "../../engine/result.js";
+} from "../../core/contracts/remark.js";
+import type { CheckResult } from "../../core/contracts/result.js";
+import { joinRemarks } from "../remarks/join.js";
 
 function mapRemarks(result: CheckResult, map: (remark: Remark) => Remark | readonly Remark[]): CheckResult {
   return replaceRemarks("general", result, listRemarks("general", result).flatMap(map));

@@ -1,12 +1,18 @@
-import { present } from "../../base/present.js";
-import { takeVaried } from "../../base/take-varied.js";
-import { unlessThrown } from "../../base/unless-thrown.js";
-import type { Engine } from "../../engine/engine.js";
-import { actorKeyOf, asLabelStep } from "../../engine/label-step.js";
-import { BlockedBranches, type Needs, nearestFirst, nearnessAmong, withoutUnfair } from "../../engine/nearest-first.js";
-import type { Explanation, IdleActor, Loop, Trace, TraceStep } from "../../engine/result.js";
-import type { BlockedBranch } from "../../engine/step-code.js";
-import { EvaluationFault } from "../../engine/transition-system.js";
+import { present } from "../../core/base/present.js";
+import { takeVaried } from "../../core/base/take-varied.js";
+import { unlessThrown } from "../../core/base/unless-thrown.js";
+import type { Engine } from "../../core/contracts/engine.js";
+import { actorKeyOf, asLabelStep } from "../../core/contracts/label-step.js";
+import {
+  BlockedBranches,
+  type Needs,
+  nearestFirst,
+  nearnessAmong,
+  withoutUnfair,
+} from "../../core/contracts/nearest-first.js";
+import type { Explanation, IdleActor, Loop, Trace, TraceStep } from "../../core/contracts/result.js";
+import type { BlockedBranch } from "../../core/contracts/step-code.js";
+import { EvaluationFault } from "../../core/contracts/transition-system.js";
 import { type Cycle, cycleOf, LoopSurvey, type SurveyedActor } from "./loop-survey.js";
 
 /*

@@ -1,11 +1,11 @@
-import { present } from "../../base/present.js";
-import type { Engine } from "../../engine/engine.js";
-import { actorKeyOf, asLabelStep } from "../../engine/label-step.js";
-import type { Needs } from "../../engine/nearest-first.js";
-import type { Trace, TraceStep } from "../../engine/result.js";
-import type { BlockedBranch } from "../../engine/step-code.js";
-import type { TemporalSemantics } from "../../engine/temporal.js";
-import { groupOf, operandsOf } from "../../liveness/formula-groups.js";
+import { present } from "../../core/base/present.js";
+import type { Engine } from "../../core/contracts/engine.js";
+import { actorKeyOf, asLabelStep } from "../../core/contracts/label-step.js";
+import type { Needs } from "../../core/contracts/nearest-first.js";
+import type { Trace, TraceStep } from "../../core/contracts/result.js";
+import type { BlockedBranch } from "../../core/contracts/step-code.js";
+import type { TemporalSemantics } from "../../core/contracts/temporal.js";
+import { groupOf, operandsOf } from "../liveness/formula-groups.js";
 
 /** Bounds the enabled and blocked branches of all states together, and the nodes that one pass evaluates. */
 const [MAX_BRANCHES, MAX_WORK] = [10_000, 200_000];

@@ -1,5 +1,5 @@
-import type { Engine } from "../../engine/engine.js";
-import { writtenTransitions } from "../../engine/transition-system.js";
+import type { Engine } from "../../core/contracts/engine.js";
+import { writtenTransitions } from "../../core/contracts/transition-system.js";
 import type { Effort, SearchResult } from "./search-result.js";
 
 /** The time that each part of a check and each step of the spec took, in seconds. */

@@ -1,13 +1,19 @@
-import type { NumberedStates, Symmetry } from "../../engine/engine.js";
-import type { Permutation, Permutations } from "../../engine/permutations.js";
-import type { FairChoices, FairGroup, Property, RefinedSpec, TemporalSemantics } from "../../engine/temporal.js";
-import type { TimeSliced } from "../../engine/time-slices.js";
-import type { Truth } from "../../engine/transition-system.js";
-import type { Labels } from "../../liveness/orbit-product.js";
-import type { PredicateTable } from "../../liveness/product.js";
-import type { GrowingGraph } from "../../liveness/state-graph.js";
-import type { FoundStep } from "../../search/verdicts.js";
-import type { Searched } from "./searched.js";
+import type { NumberedStates, Symmetry } from "../../core/contracts/engine.js";
+import type { Permutation, Permutations } from "../../core/contracts/permutations.js";
+import type {
+  FairChoices,
+  FairGroup,
+  Property,
+  RefinedSpec,
+  TemporalSemantics,
+} from "../../core/contracts/temporal.js";
+import type { TimeSliced } from "../../core/contracts/time-slices.js";
+import type { Truth } from "../../core/contracts/transition-system.js";
+import type { FoundStep } from "../../core/search/verdicts.js";
+import type { Searched } from "../../core/verdict/searched.js";
+import type { Labels } from "../liveness/orbit-product.js";
+import type { PredicateTable } from "../liveness/product.js";
+import type { GrowingGraph } from "../liveness/state-graph.js";
 
 /** The predicates of claims, evaluated in the states and along the steps of a graph. */
 export interface Predicates<S> {

@@ -1,6 +1,13 @@
-import { NO_PLACE } from "../../engine/note.js";
-import { hasRemark, listRemarks, type Remark, type RemarkDetails, remarkOn, withRemarks } from "../../engine/remark.js";
-import type { CheckResult, Cut } from "../../engine/result.js";
+import { NO_PLACE } from "../../core/contracts/note.js";
+import {
+  hasRemark,
+  listRemarks,
+  type Remark,
+  type RemarkDetails,
+  remarkOn,
+  withRemarks,
+} from "../../core/contracts/remark.js";
+import type { CheckResult, Cut } from "../../core/contracts/result.js";
 
 /* A limit can end a later search of a check, although the result has no `cut`. */
 

@@ -1,17 +1,17 @@
-import { isFaultOf } from "../../base/claims.js";
-import { languageOf } from "../../engine/abi/language.js";
-import { isRequested } from "../../engine/cut.js";
-import type { Outline } from "../../engine/outline.js";
-import { replaceRemarks } from "../../engine/remark.js";
-import type { CheckResult, ClaimResult, FaultResult } from "../../engine/result.js";
-import { locationOf } from "../../search/verdicts.js";
+import { isFaultOf } from "../../core/base/claims.js";
+import { isRequested } from "../../core/contracts/cut.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import { replaceRemarks } from "../../core/contracts/remark.js";
+import type { CheckResult, ClaimResult, FaultResult } from "../../core/contracts/result.js";
+import { locationOf } from "../../core/search/verdicts.js";
+import { isGranted } from "../../core/verdict/grant-holds.js";
+import { selectClaims } from "../../core/verdict/select-claims.js";
+import { onlyFailures } from "../../core/verdict/untraced.js";
+import { languageOf } from "../../speed/language.js";
 import { withTimeLimit } from "../clock.js";
 import { type Options, type Progress, type Request, type Session, startClockOf, withChanges } from "../options.js";
 import { withoutRemarksOn, withoutRemarksOnAllStates } from "../outcome/carry-remarks.js";
-import { isGranted } from "../outcome/grant-holds.js";
 import type { Profile } from "../outcome/profile.js";
-import { onlyFailures } from "../outcome/untraced.js";
-import { selectClaims } from "../select-claims.js";
 import { reduceModel } from "./reduce.js";
 
 /*

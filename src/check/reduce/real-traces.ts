@@ -1,5 +1,5 @@
-import { present } from "../../base/present.js";
-import type { Engine } from "../../engine/engine.js";
+import { present } from "../../core/base/present.js";
+import type { Engine } from "../../core/contracts/engine.js";
 import type {
   CheckResult,
   Choices,
@@ -11,8 +11,8 @@ import type {
   Trace,
   TraceState,
   TraceStep,
-} from "../../engine/result.js";
-import { stepTo } from "../../search/path.js";
+} from "../../core/contracts/result.js";
+import { stepTo } from "../../core/search/path.js";
 import { mapEvidence } from "../outcome/carry-remarks.js";
 import { findIdleActors } from "../outcome/idle-actors.js";
 import { cycleOf } from "../outcome/loop-survey.js";

@@ -1,12 +1,12 @@
-import { present } from "../../base/present.js";
-import { languageOf } from "../../engine/abi/language.js";
-import type { Engine, EngineFactory } from "../../engine/engine.js";
-import type { Outline } from "../../engine/outline.js";
-import type { ReductionUsed } from "../../engine/reduction.js";
-import type { TraceStep } from "../../engine/result.js";
-import { specChecksum } from "../../search/packed/snapshot.js";
+import { present } from "../../core/base/present.js";
+import type { Engine, EngineFactory } from "../../core/contracts/engine.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import type { ReductionUsed } from "../../core/contracts/reduction.js";
+import type { TraceStep } from "../../core/contracts/result.js";
+import { selectClaims } from "../../core/verdict/select-claims.js";
+import { languageOf } from "../../speed/language.js";
+import { specChecksum } from "../../speed/search/packed/snapshot.js";
 import type { Options, Request } from "../options.js";
-import { selectClaims } from "../select-claims.js";
 import { RealTraces } from "./real-traces.js";
 
 /*

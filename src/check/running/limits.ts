@@ -1,5 +1,5 @@
-import type { EngineUsed } from "../../engine/result.js";
-import { EXIT_REQUESTED } from "../../engine/search-counters.js";
+import type { EngineUsed } from "../../core/contracts/result.js";
+import { EXIT_REQUESTED } from "../../core/contracts/search-counters.js";
 import { mustYield } from "../clock.js";
 import type { PreparedCheck } from "../prepare.js";
 import type { Search } from "../search.js";

@@ -1,8 +1,8 @@
-import { present } from "../../base/present.js";
-import type { Datum } from "../../engine/datum.js";
-import type { Remark } from "../../engine/remark.js";
-import type { CheckResult, Counts } from "../../engine/result.js";
-import type { SearchCounters } from "../../engine/search-counters.js";
+import { present } from "../../core/base/present.js";
+import type { Datum } from "../../core/contracts/datum.js";
+import type { Remark } from "../../core/contracts/remark.js";
+import type { CheckResult, Counts } from "../../core/contracts/result.js";
+import type { SearchCounters } from "../../core/contracts/search-counters.js";
 import type { SearchLog } from "../further/search-log.js";
 import type { Role } from "../options/role.js";
 import type { Profile } from "../outcome/profile.js";

@@ -1,6 +1,6 @@
-import type { EngineUsed } from "../../engine/result.js";
-import type { BreadthOptions } from "../../search/breadth-first.js";
-import type { Checkpoint } from "../../search/packed/checkpoint.js";
+import type { EngineUsed } from "../../core/contracts/result.js";
+import type { BreadthOptions } from "../../core/search/breadth-first.js";
+import type { Checkpoint } from "../../speed/search/packed/checkpoint.js";
 import type { Profile } from "../outcome/profile.js";
 import type { SearchResult } from "../outcome/search-result.js";
 import type { PreparedCheck } from "../prepare.js";

@@ -1,4 +1,4 @@
-import { present } from "../../base/present.js";
+import { present } from "../../core/base/present.js";
 import { describeWideStep } from "../find-slowdowns.js";
 import type { PreparedCheck } from "../prepare.js";
 import { temporalActivityOf } from "../progress.js";

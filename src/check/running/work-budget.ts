@@ -1,8 +1,8 @@
-import { meter } from "../../base/meter.js";
-import { languageOf } from "../../engine/abi/language.js";
-import type { Engine } from "../../engine/engine.js";
-import type { EngineUsed } from "../../engine/result.js";
-import { resultOrFault } from "../../engine/transition-system.js";
+import { meter } from "../../core/base/meter.js";
+import type { Engine } from "../../core/contracts/engine.js";
+import type { EngineUsed } from "../../core/contracts/result.js";
+import { resultOrFault } from "../../core/contracts/transition-system.js";
+import { languageOf } from "../../speed/language.js";
 import { WORK } from "../further/budgets.js";
 import type { PreparedCheck } from "../prepare.js";
 import type { Search } from "../search.js";

@@ -1,11 +1,11 @@
-import { withinUnits } from "../../base/meter.js";
-import { isForced, isSwitchedOff } from "../../base/shortcuts.js";
-import { languageOf } from "../../engine/abi/language.js";
-import type { Outline } from "../../engine/outline.js";
-import type { CompiledWalker } from "../../search/walk/compiled-walker.js";
-import type { FastWalker } from "../../search/walk/simulation.js";
-import { TieredWalker } from "../../search/walk/tiered-walker.js";
-import { walkCode } from "../../search/walk/walk-code.js";
+import { withinUnits } from "../../core/base/meter.js";
+import { isForced, isSwitchedOff } from "../../core/base/shortcuts.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import { languageOf } from "../../speed/language.js";
+import type { CompiledWalker } from "../../speed/search/walk/compiled-walker.js";
+import type { FastWalker } from "../../speed/search/walk/simulation.js";
+import { TieredWalker } from "../../speed/search/walk/tiered-walker.js";
+import { walkCode } from "../../speed/search/walk/walk-code.js";
 import { STEP_LIMITS } from "./shortening/by-likeness.js";
 
 /*

@@ -1,10 +1,10 @@
-import { type ClaimKind, faultPlace, isFaultOf } from "../../base/claims.js";
-import { languageOf } from "../../engine/abi/language.js";
-import type { AlwaysInvariants } from "../../engine/language.js";
-import type { Outline } from "../../engine/outline.js";
-import type { HasRemarks } from "../../engine/remark.js";
+import { type ClaimKind, faultPlace, isFaultOf } from "../../core/base/claims.js";
+import type { AlwaysInvariants } from "../../core/contracts/language.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import type { HasRemarks } from "../../core/contracts/remark.js";
+import { selectClaims } from "../../core/verdict/select-claims.js";
+import { languageOf } from "../../speed/language.js";
 import { type Failures, monitor, restateFailures } from "../monitor/monitored.js";
-import { selectClaims } from "../select-claims.js";
 
 /* Walks check `always p` as an invariant, and report it as the property that it is. */
 

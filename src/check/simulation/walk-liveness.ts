@@ -1,15 +1,15 @@
-import { present } from "../../base/present.js";
-import { withDraw } from "../../engine/draws.js";
-import type { Engine } from "../../engine/engine.js";
-import type { ClaimResult, FaultResult } from "../../engine/result.js";
-import type { TemporalSemantics, WalkSemantics } from "../../engine/temporal.js";
-import type { TimeSliced, Work } from "../../engine/time-slices.js";
-import { Exploration } from "../../liveness/explore.js";
-import type { EachStep, StateGraph } from "../../liveness/state-graph.js";
-import { NOWHERE, VisitedSet } from "../../search/visited-set.js";
-import { InterpretedWalker, type WalkState } from "../../search/walk/interpreted-walker.js";
-import { claimOf, claimResult } from "../outcome/claim-outcome.js";
-import { faultIn } from "../outcome/trace.js";
+import { present } from "../../core/base/present.js";
+import { withDraw } from "../../core/contracts/draws.js";
+import type { Engine } from "../../core/contracts/engine.js";
+import type { ClaimResult, FaultResult } from "../../core/contracts/result.js";
+import type { TemporalSemantics, WalkSemantics } from "../../core/contracts/temporal.js";
+import type { TimeSliced, Work } from "../../core/contracts/time-slices.js";
+import { NOWHERE, VisitedSet } from "../../core/search/visited-set.js";
+import { claimOf, claimResult } from "../../core/verdict/claim-outcome.js";
+import { faultIn } from "../../core/verdict/trace.js";
+import { InterpretedWalker, type WalkState } from "../../speed/search/walk/interpreted-walker.js";
+import { Exploration } from "../liveness/explore.js";
+import type { EachStep, StateGraph } from "../liveness/state-graph.js";
 import { InterpretedPredicates } from "../temporal/interpreted-predicates.js";
 import { checkProperty } from "../temporal/properties.js";
 

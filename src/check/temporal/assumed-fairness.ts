@@ -1,14 +1,14 @@
-import type { Source } from "../../base/source.js";
-import { findingOn } from "../../engine/finding.js";
-import type { Remark } from "../../engine/remark.js";
-import type { Gap } from "../../engine/remarks/gap.js";
-import type { Assumptions, Property } from "../../engine/temporal.js";
-import { NODES_PER_SLICE, type TimeSliced } from "../../engine/time-slices.js";
-import { FaultAt } from "../../engine/transition-system.js";
-import { AssumedBehaviours } from "../../liveness/assumptions.js";
-import { AutomatonTooLarge } from "../../liveness/buchi.js";
-import type { PredicateTable } from "../../liveness/product.js";
-import type { Graph, StateGraph } from "../../liveness/state-graph.js";
+import type { Source } from "../../core/base/source.js";
+import { findingOn } from "../../core/contracts/finding.js";
+import type { Remark } from "../../core/contracts/remark.js";
+import type { Gap } from "../../core/contracts/remarks/gap.js";
+import type { Assumptions, Property } from "../../core/contracts/temporal.js";
+import { NODES_PER_SLICE, type TimeSliced } from "../../core/contracts/time-slices.js";
+import { FaultAt } from "../../core/contracts/transition-system.js";
+import { AssumedBehaviours } from "../liveness/assumptions.js";
+import { AutomatonTooLarge } from "../liveness/buchi.js";
+import type { PredicateTable } from "../liveness/product.js";
+import type { Graph, StateGraph } from "../liveness/state-graph.js";
 import type { Predicates } from "../outcome/search-result.js";
 import { evaluateAtom } from "./interpreted-predicates.js";
 

@@ -1,8 +1,7 @@
-import { present } from "../../base/present.js";
-import { unlessThrown } from "../../base/unless-thrown.js";
-import { type CompiledModel, FAULT, TRUE } from "../../engine/abi/abi.js";
-import { asUnsupported, Unsupported } from "../../engine/abi/unsupported.js";
-import type { Engine } from "../../engine/engine.js";
+import { present } from "../../core/base/present.js";
+import { unlessThrown } from "../../core/base/unless-thrown.js";
+import type { Engine } from "../../core/contracts/engine.js";
+import { asUnsupported, Unsupported } from "../../core/contracts/language/unsupported.js";
 import {
   type Atom,
   type FairChoices,
@@ -10,19 +9,20 @@ import {
   type RefinedSpec,
   type TemporalSemantics,
   TooManyCases,
-} from "../../engine/temporal.js";
-import { isExhaustion, type TimeSliced } from "../../engine/time-slices.js";
-import { EvaluationFault, type Truth } from "../../engine/transition-system.js";
-import { StutteringReceptions } from "../../liveness/fair-loss.js";
-import type { PredicateTable } from "../../liveness/product.js";
-import { branchOfStep, type EachStep, type GrowingGraph, type Growth } from "../../liveness/state-graph.js";
-import { GraphBuilder } from "../../search/graph/build-graph.js";
-import { MappedSteps } from "../../search/graph/mapped-steps.js";
-import { StepPredicateTable } from "../../search/graph/step-predicates.js";
-import { findStutteringSteps } from "../../search/graph/stuttering-steps.js";
-import type { RetainedStates } from "../../search/packed/retained-states.js";
-import type { PathState } from "../../search/path.js";
-import { Arena, type Bytes, Numbers, type PagedList } from "../../search/storage/paged-list.js";
+} from "../../core/contracts/temporal.js";
+import { isExhaustion, type TimeSliced } from "../../core/contracts/time-slices.js";
+import { EvaluationFault, type Truth } from "../../core/contracts/transition-system.js";
+import type { PathState } from "../../core/search/path.js";
+import { type CompiledModel, FAULT, TRUE } from "../../speed/abi/abi.js";
+import { GraphBuilder } from "../../speed/search/graph/build-graph.js";
+import { MappedSteps } from "../../speed/search/graph/mapped-steps.js";
+import { StepPredicateTable } from "../../speed/search/graph/step-predicates.js";
+import { findStutteringSteps } from "../../speed/search/graph/stuttering-steps.js";
+import type { RetainedStates } from "../../speed/search/packed/retained-states.js";
+import { Arena, type Bytes, Numbers, type PagedList } from "../../speed/search/storage/paged-list.js";
+import { StutteringReceptions } from "../liveness/fair-loss.js";
+import type { PredicateTable } from "../liveness/product.js";
+import { branchOfStep, type EachStep, type GrowingGraph, type Growth } from "../liveness/state-graph.js";
 import type { Predicates, VisitGroups } from "../outcome/search-result.js";
 import { evaluateAtom } from "./interpreted-predicates.js";
 import { verifyLoweredGraph } from "./lowered-graph.js";

@@ -1,16 +1,16 @@
-import { present } from "../../base/present.js";
-import type { Engine } from "../../engine/engine.js";
-import type { InexactView } from "../../engine/language.js";
-import type { Formula } from "../../engine/ltl.js";
-import type { FairGroup, Property, TemporalSemantics } from "../../engine/temporal.js";
-import type { TimeSliced } from "../../engine/time-slices.js";
-import { FaultAt, type TransitionSystem, type Truth } from "../../engine/transition-system.js";
-import { Unreceived } from "../../liveness/fair-loss.js";
-import { FALSE, type Kleene, type Lasso, TRUE, truthsAlong } from "../../liveness/lasso.js";
-import type { PredicateTable } from "../../liveness/product.js";
-import type { StateGraph } from "../../liveness/state-graph.js";
-import { stepTo } from "../../search/path.js";
-import { confirmInside, unconfirmed } from "../outcome/confirm.js";
+import { present } from "../../core/base/present.js";
+import type { Engine } from "../../core/contracts/engine.js";
+import type { InexactView } from "../../core/contracts/language.js";
+import type { Formula } from "../../core/contracts/ltl.js";
+import type { FairGroup, Property, TemporalSemantics } from "../../core/contracts/temporal.js";
+import type { TimeSliced } from "../../core/contracts/time-slices.js";
+import { FaultAt, type TransitionSystem, type Truth } from "../../core/contracts/transition-system.js";
+import { stepTo } from "../../core/search/path.js";
+import { confirmInside, unconfirmed } from "../../core/verdict/confirm.js";
+import { Unreceived } from "../liveness/fair-loss.js";
+import { FALSE, type Kleene, type Lasso, TRUE, truthsAlong } from "../liveness/lasso.js";
+import type { PredicateTable } from "../liveness/product.js";
+import type { StateGraph } from "../liveness/state-graph.js";
 
 /*
  * Confirms a lasso of a compiled graph with the plain engine, which reads no table of that graph. `lassoTrace` confirms

@@ -1,9 +1,9 @@
-import type { Engine } from "../../engine/engine.js";
-import { hasAbstractFairness, type Outline } from "../../engine/outline.js";
-import type { TemporalSemantics } from "../../engine/temporal.js";
-import { isExhaustion, type TimeSliced, type Work } from "../../engine/time-slices.js";
-import { reasonOf } from "../../search/storage/memory-budget.js";
-import { claimOf } from "../outcome/claim-outcome.js";
+import type { Engine } from "../../core/contracts/engine.js";
+import { hasAbstractFairness, type Outline } from "../../core/contracts/outline.js";
+import type { TemporalSemantics } from "../../core/contracts/temporal.js";
+import { isExhaustion, type TimeSliced, type Work } from "../../core/contracts/time-slices.js";
+import { claimOf } from "../../core/verdict/claim-outcome.js";
+import { reasonOf } from "../../speed/search/storage/memory-budget.js";
 import type { SearchResult } from "../outcome/search-result.js";
 import { TemporalClaims, type TemporalOutcomes } from "./claims.js";
 

@@ -1,8 +1,8 @@
-import type { Formula, Formulas } from "../../engine/ltl.js";
-import type { Failing } from "../../engine/result.js";
-import { type Case, type Clause, withBindings } from "../../engine/temporal.js";
-import { FALSE, type Kleene, type Lasso, TRUE, truthsAlong } from "../../liveness/lasso.js";
-import type { PredicateTable } from "../../liveness/product.js";
+import type { Formula, Formulas } from "../../core/contracts/ltl.js";
+import type { Failing } from "../../core/contracts/result.js";
+import { type Case, type Clause, withBindings } from "../../core/contracts/temporal.js";
+import { FALSE, type Kleene, type Lasso, TRUE, truthsAlong } from "../liveness/lasso.js";
+import type { PredicateTable } from "../liveness/product.js";
 
 /*
  * Explains how a behaviour violates a formula, from the outermost operator inwards. A false `always` leads to the first

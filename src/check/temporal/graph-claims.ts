@@ -1,5 +1,5 @@
-import { hasAbstractFairness, type Outline } from "../../engine/outline.js";
-import { claimOf } from "../outcome/claim-outcome.js";
+import { hasAbstractFairness, type Outline } from "../../core/contracts/outline.js";
+import { claimOf } from "../../core/verdict/claim-outcome.js";
 
 /** Returns those of the selected claims that need the state graph. It also shows if a `fairness` has no effect. */
 export function graphClaims(model: Outline, selected: readonly number[]): number[] {

@@ -1,8 +1,8 @@
-import type { FairChoices, Property, TemporalSemantics } from "../../engine/temporal.js";
-import type { TimeSliced } from "../../engine/time-slices.js";
-import { FaultAt, type Truth } from "../../engine/transition-system.js";
-import type { PredicateTable } from "../../liveness/product.js";
-import type { StateGraph } from "../../liveness/state-graph.js";
+import type { FairChoices, Property, TemporalSemantics } from "../../core/contracts/temporal.js";
+import type { TimeSliced } from "../../core/contracts/time-slices.js";
+import { FaultAt, type Truth } from "../../core/contracts/transition-system.js";
+import type { PredicateTable } from "../liveness/product.js";
+import type { StateGraph } from "../liveness/state-graph.js";
 import type { Predicates, VisitGroups } from "../outcome/search-result.js";
 
 export class InterpretedPredicates<S> implements Predicates<S> {

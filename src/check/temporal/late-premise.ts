@@ -1,12 +1,12 @@
-import { quoteStart } from "../../engine/arms.js";
-import type { Formula, Formulas } from "../../engine/ltl.js";
-import type { Outline } from "../../engine/outline.js";
-import { type Remark, remarkOn } from "../../engine/remark.js";
-import type { Conjunct, Property } from "../../engine/temporal.js";
-import { FaultAt } from "../../engine/transition-system.js";
-import type { PredicateTable } from "../../liveness/product.js";
-import type { StateGraph } from "../../liveness/state-graph.js";
-import { claimOf } from "../outcome/claim-outcome.js";
+import { quoteStart } from "../../core/contracts/arms.js";
+import type { Formula, Formulas } from "../../core/contracts/ltl.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import { type Remark, remarkOn } from "../../core/contracts/remark.js";
+import type { Conjunct, Property } from "../../core/contracts/temporal.js";
+import { FaultAt } from "../../core/contracts/transition-system.js";
+import { claimOf } from "../../core/verdict/claim-outcome.js";
+import type { PredicateTable } from "../liveness/product.js";
+import type { StateGraph } from "../liveness/state-graph.js";
 
 /**
  * Reports a conjunct like `p => eventually q` that each initial state satisfies by itself, although a later state would

@@ -1,10 +1,10 @@
-import { present } from "../../base/present.js";
-import { FAULT, TRUE } from "../../engine/abi/abi.js";
-import { Unsupported } from "../../engine/abi/unsupported.js";
-import type { Engine } from "../../engine/engine.js";
-import type { Property, TemporalSemantics } from "../../engine/temporal.js";
-import type { Graph } from "../../liveness/state-graph.js";
-import type { Bytes } from "../../search/storage/paged-list.js";
+import { present } from "../../core/base/present.js";
+import type { Engine } from "../../core/contracts/engine.js";
+import { Unsupported } from "../../core/contracts/language/unsupported.js";
+import type { Property, TemporalSemantics } from "../../core/contracts/temporal.js";
+import { FAULT, TRUE } from "../../speed/abi/abi.js";
+import type { Bytes } from "../../speed/search/storage/paged-list.js";
+import type { Graph } from "../liveness/state-graph.js";
 
 /* Compares a graph that lowered code has built with the evaluator. An exception voids all its results. */
 

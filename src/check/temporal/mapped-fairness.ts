@@ -1,19 +1,19 @@
-import { present } from "../../base/present.js";
-import type { Permutation } from "../../engine/permutations.js";
+import { present } from "../../core/base/present.js";
+import type { Permutation } from "../../core/contracts/permutations.js";
 import {
   type FairGroup,
   type Fairness,
   NO_TRANSFERS,
   type RefinementMapping,
   type TemporalSemantics,
-} from "../../engine/temporal.js";
-import { NODES_PER_SLICE, type TimeSliced } from "../../engine/time-slices.js";
-import type { Fault } from "../../engine/transition-system.js";
-import { StutteringReceptions } from "../../liveness/fair-loss.js";
-import type { PredicateTable } from "../../liveness/product.js";
-import type { MappedGroups } from "../../liveness/starvation.js";
-import type { StateGraph } from "../../liveness/state-graph.js";
-import { Numbers } from "../../search/storage/paged-list.js";
+} from "../../core/contracts/temporal.js";
+import { NODES_PER_SLICE, type TimeSliced } from "../../core/contracts/time-slices.js";
+import type { Fault } from "../../core/contracts/transition-system.js";
+import { Numbers } from "../../speed/search/storage/paged-list.js";
+import { StutteringReceptions } from "../liveness/fair-loss.js";
+import type { PredicateTable } from "../liveness/product.js";
+import type { MappedGroups } from "../liveness/starvation.js";
+import type { StateGraph } from "../liveness/state-graph.js";
 import type { AbstractSteps } from "../outcome/search-result.js";
 import { isFault } from "./refinement.js";
 

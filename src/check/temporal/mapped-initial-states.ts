@@ -1,7 +1,7 @@
-import type { Engine } from "../../engine/engine.js";
-import { isExhaustion, NODES_PER_SLICE, type Work } from "../../engine/time-slices.js";
-import { visitBranches } from "../../engine/transition-system.js";
-import type { Outcome } from "../outcome/claim-outcome.js";
+import type { Engine } from "../../core/contracts/engine.js";
+import { isExhaustion, NODES_PER_SLICE, type Work } from "../../core/contracts/time-slices.js";
+import { visitBranches } from "../../core/contracts/transition-system.js";
+import type { Outcome } from "../../core/verdict/claim-outcome.js";
 import type { SearchResult } from "../outcome/search-result.js";
 import type { PausableSearch } from "./early-refutation.js";
 import type { FoundError } from "./properties.js";

@@ -1,7 +1,7 @@
-import type { Datum } from "../../engine/datum.js";
-import { briefText, datumText, keyText } from "../../engine/datum-text.js";
-import type { TraceStep, TraceVariable } from "../../engine/result.js";
-import { stepName } from "../outcome/trace.js";
+import type { Datum } from "../../core/contracts/datum.js";
+import { briefText, datumText, keyText } from "../../core/contracts/datum-text.js";
+import type { TraceStep, TraceVariable } from "../../core/contracts/result.js";
+import { stepName } from "../../core/verdict/trace.js";
 
 /* Compares a step that breaks a refinement with the most similar step of the abstract spec. */
 

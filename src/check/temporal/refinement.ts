@@ -1,15 +1,15 @@
-import { isRefinement } from "../../base/claims.js";
-import type { Engine } from "../../engine/engine.js";
-import { hasAbstractFairness } from "../../engine/outline.js";
-import type { Trace, TraceState, TraceStep } from "../../engine/result.js";
-import { withoutInternal } from "../../engine/scopes.js";
-import type { RefinementMapping } from "../../engine/temporal.js";
-import type { Fault } from "../../engine/transition-system.js";
-import { findStep } from "../../search/orbit-system.js";
-import type { PathState } from "../../search/path.js";
-import { VisitedSet } from "../../search/visited-set.js";
-import { claimOf, type Outcome } from "../outcome/claim-outcome.js";
-import { stepName, traceOf } from "../outcome/trace.js";
+import { isRefinement } from "../../core/base/claims.js";
+import type { Engine } from "../../core/contracts/engine.js";
+import { hasAbstractFairness } from "../../core/contracts/outline.js";
+import type { Trace, TraceState, TraceStep } from "../../core/contracts/result.js";
+import { withoutInternal } from "../../core/contracts/scopes.js";
+import type { RefinementMapping } from "../../core/contracts/temporal.js";
+import type { Fault } from "../../core/contracts/transition-system.js";
+import type { PathState } from "../../core/search/path.js";
+import { VisitedSet } from "../../core/search/visited-set.js";
+import { claimOf, type Outcome } from "../../core/verdict/claim-outcome.js";
+import { stepName, traceOf } from "../../core/verdict/trace.js";
+import { findStep } from "../../speed/search/orbit-system.js";
 import { describeNearestStep } from "./nearest-step.js";
 import type { FoundError } from "./properties.js";
 

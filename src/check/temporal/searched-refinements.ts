@@ -1,10 +1,10 @@
-import { present } from "../../base/present.js";
-import type { Engine } from "../../engine/engine.js";
-import type { FaultResult } from "../../engine/result.js";
-import { findStep } from "../../search/orbit-system.js";
-import { announceViolation, claimOf, type Outcome } from "../outcome/claim-outcome.js";
+import { present } from "../../core/base/present.js";
+import type { Engine } from "../../core/contracts/engine.js";
+import type { FaultResult } from "../../core/contracts/result.js";
+import { announceViolation, claimOf, type Outcome } from "../../core/verdict/claim-outcome.js";
+import { faultIn } from "../../core/verdict/trace.js";
+import { findStep } from "../../speed/search/orbit-system.js";
 import type { SearchResult } from "../outcome/search-result.js";
-import { faultIn } from "../outcome/trace.js";
 import type { MappedInitialStates } from "./mapped-initial-states.js";
 import type { FoundError } from "./properties.js";
 import { type RefinementCheck, refinementChecks } from "./refinement.js";

@@ -1,10 +1,10 @@
-import type { Explanation, Failing } from "../../engine/result.js";
-import type { TemporalSemantics } from "../../engine/temporal.js";
-import type { TransitionSystem } from "../../engine/transition-system.js";
-import { transfersIn, unreceivedOn } from "../../liveness/fair-loss.js";
-import type { Lasso } from "../../liveness/lasso.js";
-import { STOPPING } from "../../liveness/product.js";
-import type { StateGraph } from "../../liveness/state-graph.js";
+import type { Explanation, Failing } from "../../core/contracts/result.js";
+import type { TemporalSemantics } from "../../core/contracts/temporal.js";
+import type { TransitionSystem } from "../../core/contracts/transition-system.js";
+import { transfersIn, unreceivedOn } from "../liveness/fair-loss.js";
+import type { Lasso } from "../liveness/lasso.js";
+import { STOPPING } from "../liveness/product.js";
+import type { StateGraph } from "../liveness/state-graph.js";
 
 /*
  * A loop of the graph may be fair only because a stuttering step can receive a lost message in one of its states.

@@ -1,7 +1,6 @@
-import { present } from "../../base/present.js";
-import { FAULT, type LabelDecoder, labelWords, TRUE } from "../../engine/abi/abi.js";
-import type { Engine, Symmetry } from "../../engine/engine.js";
-import { Permutations } from "../../engine/permutations.js";
+import { present } from "../../core/base/present.js";
+import type { Engine, Symmetry } from "../../core/contracts/engine.js";
+import { Permutations } from "../../core/contracts/permutations.js";
 import {
   type Atom,
   type Fairness,
@@ -9,10 +8,11 @@ import {
   type Property,
   type TemporalSemantics,
   type Transfers,
-} from "../../engine/temporal.js";
-import { type Action, memoize } from "../../liveness/formula-orbits.js";
-import { type Labels, STUTTERING } from "../../liveness/orbit-product.js";
-import type { EachStep } from "../../liveness/state-graph.js";
+} from "../../core/contracts/temporal.js";
+import { FAULT, type LabelDecoder, labelWords, TRUE } from "../../speed/abi/abi.js";
+import { type Action, memoize } from "../liveness/formula-orbits.js";
+import { type Labels, STUTTERING } from "../liveness/orbit-product.js";
+import type { EachStep } from "../liveness/state-graph.js";
 import type { OrbitLabels } from "../outcome/search-result.js";
 
 interface Label {
@@ -31,8 +31,8 @@ interface StepPredicate<S> {
 }
 
 /**
- * Numbers the labels of a graph of orbits (liveness/orbit-product.ts). The target of a step is only the representative
- * of the successor, so the label also has the values of the predicates of steps.
+ * Numbers the labels of a graph of orbits (check/liveness/orbit-product.ts). The target of a step is only the
+ * representative of the successor, so the label also has the values of the predicates of steps.
  */
 export class StepLabels<S> implements OrbitLabels<S>, LabelDecoder {
   readonly symmetry: Symmetry<S>;

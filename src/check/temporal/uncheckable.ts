@@ -1,13 +1,13 @@
-import { languageOf } from "../../engine/abi/language.js";
-import type { Outline } from "../../engine/outline.js";
-import type { CheckResult, ClaimResult } from "../../engine/result.js";
-import { type TemporalSemantics, TooManyCases } from "../../engine/temporal.js";
-import { EvaluationFault } from "../../engine/transition-system.js";
-import { tryAutomata } from "../../liveness/assumptions.js";
-import { AutomatonTooLarge } from "../../liveness/buchi.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import type { CheckResult, ClaimResult } from "../../core/contracts/result.js";
+import { type TemporalSemantics, TooManyCases } from "../../core/contracts/temporal.js";
+import { EvaluationFault } from "../../core/contracts/transition-system.js";
+import { claimOf } from "../../core/verdict/claim-outcome.js";
+import { selectClaims } from "../../core/verdict/select-claims.js";
+import { languageOf } from "../../speed/language.js";
+import { tryAutomata } from "../liveness/assumptions.js";
+import { AutomatonTooLarge } from "../liveness/buchi.js";
 import type { InternalOptions } from "../options.js";
-import { claimOf } from "../outcome/claim-outcome.js";
-import { selectClaims } from "../select-claims.js";
 
 /*
  * The properties of which the formula alone shows that no search can make them hold. A check names them before its

@@ -1,5 +1,5 @@
 import { Argument, Command, InvalidArgumentError } from "commander";
-import { limits } from "../../base/limits.js";
+import { limits } from "../../core/base/limits.js";
 import { addResourceOptions } from "../command-parts.js";
 import { formatExamples, formatStatuses } from "../help-text.js";
 import { parseCount, parseDuration } from "../option-values.js";

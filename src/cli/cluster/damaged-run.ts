@@ -1,6 +1,6 @@
+import { readJson } from "../../features/cluster/files.js";
+import { type Store, StoreError } from "../../features/cluster/store.js";
 import { attempt } from "../../node/attempt.js";
-import { readJson } from "../../search/cluster/files.js";
-import { type Store, StoreError } from "../../search/cluster/store.js";
 import { RUN_FILE } from "./run-files.js";
 
 /*

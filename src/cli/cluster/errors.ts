@@ -1,6 +1,6 @@
-import { quoteForShell } from "../../base/advised-command.js";
+import { quoteForShell } from "../../core/base/advised-command.js";
+import { StoreError } from "../../features/cluster/store.js";
 import { type CallError, callError } from "../../node/errors.js";
-import { StoreError } from "../../search/cluster/store.js";
 
 /* Errors of the commands for a cluster: E0780 to E0784. None may contain a password. */
 

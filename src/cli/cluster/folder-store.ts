@@ -3,9 +3,9 @@ import { readSync } from "node:fs";
 import { type FileHandle, link, mkdir, open, readdir, readFile, realpath, rm, rmdir } from "node:fs/promises";
 import { constants } from "node:os";
 import { dirname, join, relative, resolve, sep } from "node:path";
+import { confined, type Store, StoreError } from "../../features/cluster/store.js";
 import { withOpenFile } from "../../node/atomic-write.js";
 import { errorCode } from "../../node/errors.js";
-import { confined, type Store, StoreError } from "../../search/cluster/store.js";
 
 const OPEN_ATTEMPTS = 20;
 

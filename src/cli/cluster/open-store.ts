@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { resolve } from "node:path";
-import { type Store, StoreError } from "../../search/cluster/store.js";
+import { type Store, StoreError } from "../../features/cluster/store.js";
 import { FolderStore } from "./folder-store.js";
 import { readS3Settings, type Variables } from "./s3-settings.js";
 import { S3Store } from "./s3-store.js";

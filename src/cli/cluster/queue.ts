@@ -2,8 +2,8 @@ import { createRequire } from "node:module";
 import { setTimeout } from "node:timers/promises";
 import type * as BullMQ from "bullmq";
 import type { Redis } from "ioredis";
+import { sanitize } from "../../core/report/printable-text.js";
 import { attempt } from "../../node/attempt.js";
-import { sanitize } from "../../report/printable-text.js";
 import { writeError } from "../terminal.js";
 import { packagesMissing, packageTooOld, queueUnusable } from "./errors.js";
 

@@ -1,15 +1,15 @@
 import { createHash } from "node:crypto";
 import { crc32 } from "node:zlib";
-import { type StoredFile, storedReader } from "../../base/sources/read-log.js";
-import { languageOf } from "../../engine/abi/language.js";
-import type { StoredLayout } from "../../engine/abi/stored-layout.js";
-import { choiceOf, type RepresentativeChoice } from "../../engine/language/representative-choice.js";
-import type { Outline } from "../../engine/outline.js";
-import type { Expander } from "../../search/cluster/expander.js";
-import { damaged, readJson, SearchFiles } from "../../search/cluster/files.js";
-import type { SearchPlan } from "../../search/cluster/job.js";
-import type { Store } from "../../search/cluster/store.js";
-import { createCompiler } from "../../steps/compile.js";
+import { type StoredFile, storedReader } from "../../core/base/sources/read-log.js";
+import { choiceOf, type RepresentativeChoice } from "../../core/contracts/language/representative-choice.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import { createCompiler } from "../../features/assembly/steps/compile.js";
+import type { Expander } from "../../features/cluster/expander.js";
+import { damaged, readJson, SearchFiles } from "../../features/cluster/files.js";
+import type { SearchPlan } from "../../features/cluster/job.js";
+import type { Store } from "../../features/cluster/store.js";
+import type { StoredLayout } from "../../speed/abi/stored-layout.js";
+import { languageOf } from "../../speed/language.js";
 import type { SpecInput } from "../../tla/core.js";
 
 /* The files that say what a store is for: see docs/internals/cluster.md. */

@@ -1,4 +1,4 @@
-import { StoreError } from "../../search/cluster/store.js";
+import { StoreError } from "../../features/cluster/store.js";
 
 export type Variables = Readonly<Record<string, string | undefined>>;
 

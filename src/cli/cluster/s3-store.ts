@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { AwsV4Signer } from "aws4fetch";
-import { confined, type Store, StoreError } from "../../search/cluster/store.js";
+import { confined, type Store, StoreError } from "../../features/cluster/store.js";
 import { type Answer, exchange } from "./http-exchange.js";
 import { codeOf, describeRefusal, isTransient, textsOf } from "./s3-answers.js";
 import type { S3Settings } from "./s3-settings.js";

@@ -1,6 +1,6 @@
 import type { Job } from "bullmq";
-import { commitLevel } from "../../search/cluster/commit.js";
-import type { SearchFiles } from "../../search/cluster/files.js";
+import { commitLevel } from "../../features/cluster/commit.js";
+import type { SearchFiles } from "../../features/cluster/files.js";
 import { Consumer } from "./consumer.js";
 import { ATTEMPTS, type Jobs, type LevelData, type Member, shareOf } from "./jobs.js";
 import { type Connection, explainReply } from "./queue.js";

@@ -1,6 +1,6 @@
 import { setTimeout } from "node:timers/promises";
-import { pluralize } from "../../report/phrases.js";
-import type { Store } from "../../search/cluster/store.js";
+import { pluralize } from "../../core/report/phrases.js";
+import type { Store } from "../../features/cluster/store.js";
 import { type ExitStatus, status } from "../exit-status.js";
 import { writeOut } from "../terminal.js";
 import { findFoldersOfDamagedRun, isDamage, type RunFolder } from "./damaged-run.js";

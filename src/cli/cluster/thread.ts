@@ -1,13 +1,13 @@
 import { type MessagePort, workerData } from "node:worker_threads";
-import { isStackOverflow } from "../../base/limits.js";
-import { workerExpander } from "../../check/cluster-search.js";
 import { monitoredModel } from "../../check/monitor/monitored.js";
 import { reduceModel } from "../../check/reduce/reduce.js";
+import { isStackOverflow } from "../../core/base/limits.js";
+import { workerExpander } from "../../features/assembly/cluster-search.js";
+import { type JobRequest, type JobResult, JobRunner } from "../../features/cluster/job.js";
+import { StoreError } from "../../features/cluster/store.js";
+import { PartitionFull } from "../../features/cluster/visited-states.js";
 import { SpillFiles } from "../../node/spill-files.js";
-import { type JobRequest, type JobResult, JobRunner } from "../../search/cluster/job.js";
-import { StoreError } from "../../search/cluster/store.js";
-import { PartitionFull } from "../../search/cluster/visited-states.js";
-import { DiskError } from "../../search/storage/disk.js";
+import { DiskError } from "../../speed/search/storage/disk.js";
 import { openStore } from "./open-store.js";
 import {
   acceptedFingerprints,

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { MessageChannel, type MessagePort, Worker } from "node:worker_threads";
+import type { JobRequest } from "../../features/cluster/job.js";
 import type { Resources } from "../../node/resource-limits.js";
-import type { JobRequest } from "../../search/cluster/job.js";
 import { COMMAND_THREAD } from "../entry-points.js";
 import { STACK_MIB } from "../supervisor/supervise.js";
 import type { CommandMessage } from "../supervisor/supervisor-messages.js";

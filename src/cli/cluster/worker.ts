@@ -1,10 +1,10 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
+import { sanitize } from "../../core/report/printable-text.js";
+import { readJson } from "../../features/cluster/files.js";
+import { type Store, StoreError } from "../../features/cluster/store.js";
 import { countCores, defaultMemory } from "../../node/free-memory.js";
 import { checkResources, type Resources } from "../../node/resource-limits.js";
-import { sanitize } from "../../report/printable-text.js";
-import { readJson } from "../../search/cluster/files.js";
-import { type Store, StoreError } from "../../search/cluster/store.js";
 import { type ExitStatus, status } from "../exit-status.js";
 import { writeError } from "../terminal.js";
 import type { Places } from "./commands.js";

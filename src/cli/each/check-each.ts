@@ -1,31 +1,31 @@
-import { passedIn, withNewFailures, withoutPassed } from "../../agenda/finds.js";
-import { withCountsOf } from "../../agenda/hunt-account.js";
-import { formatCommand } from "../../base/advised-command.js";
-import { formatBounds } from "../../base/bounds.js";
-import { isError } from "../../base/diagnostic.js";
-import { present } from "../../base/present.js";
+import { passedIn, withNewFailures, withoutPassed } from "../../check/agenda/finds.js";
 import { recall } from "../../check/decide/recall.js";
 import { type Journal, type Outcome, type Row, type Turn, takeTurns } from "../../check/decide/turns.js";
-import { type Combination, combinationError, listAssignments } from "../../engine/language/combinations.js";
-import type { Outline } from "../../engine/outline.js";
-import type { CheckResult } from "../../engine/result.js";
-import { describeExclusion, inputsOf } from "../../node/compile-file.js";
-import { FileCheck, type Host, seedOfTurn } from "../../node/file-check.js";
-import { refuseOutput, SAVED_RUN } from "../../node/outputs.js";
-import { toDiagnosticJson } from "../../report/diagnostics.js";
-import type { CombinationJson, EachDocument } from "../../report/formats/each-json.js";
-import { formatJson } from "../../report/formats/json.js";
-import { joinBlocks } from "../../report/phrases.js";
-import { sanitize, widthOf } from "../../report/printable-text.js";
-import { acceptingTextOf } from "../../report/remarks/of-tests.js";
-import { withoutAccepted } from "../../report/remarks/of-warnings.js";
-import { strictStatusOfCheck } from "../../report/strict.js";
+import type { CombinationJson, EachDocument } from "../../check/report/formats/each-json.js";
+import { formatJson } from "../../check/report/formats/json.js";
+import { acceptingTextOf } from "../../check/report/remarks/of-tests.js";
+import { withoutAccepted } from "../../check/report/remarks/of-warnings.js";
+import { strictStatusOfCheck } from "../../check/report/strict.js";
 import {
   type CheckedCombination,
   formatCombinationLine,
   formatOtherVerdicts,
   nameOf,
-} from "../../report/verdict/combinations.js";
+} from "../../check/report/verdict/combinations.js";
+import { formatCommand } from "../../core/base/advised-command.js";
+import { formatBounds } from "../../core/base/bounds.js";
+import { isError } from "../../core/base/diagnostic.js";
+import { present } from "../../core/base/present.js";
+import { type Combination, combinationError, listAssignments } from "../../core/contracts/language/combinations.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import type { CheckResult } from "../../core/contracts/result.js";
+import { toDiagnosticJson } from "../../core/report/diagnostics.js";
+import { joinBlocks } from "../../core/report/phrases.js";
+import { sanitize, widthOf } from "../../core/report/printable-text.js";
+import { withCountsOf } from "../../features/hunt/hunt-account.js";
+import { describeExclusion, inputsOf } from "../../node/compile-file.js";
+import { FileCheck, type Host, seedOfTurn } from "../../node/file-check.js";
+import { refuseOutput, SAVED_RUN } from "../../node/outputs.js";
 import {
   type CheckCommand,
   host,

@@ -1,5 +1,5 @@
-import { quoteForShell } from "../../base/advised-command.js";
-import type { Combination } from "../../engine/language/combinations.js";
+import { quoteForShell } from "../../core/base/advised-command.js";
+import type { Combination } from "../../core/contracts/language/combinations.js";
 
 /* TLA+ has no types, so `--const N=1..4` makes N a set, and an error comes late or never. This hint comes at once. */
 

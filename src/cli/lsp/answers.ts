@@ -10,7 +10,7 @@ import {
   type TextDocumentIdentifier,
   type WorkspaceEdit,
 } from "vscode-languageserver/node";
-import type { WorkspaceEdit as Edit } from "../../base/editor/protocol.js";
+import type { WorkspaceEdit as Edit } from "../../core/base/editor/protocol.js";
 import type { Location } from "../../index.js";
 import { completionsFor, hoverFor, symbolsFor, workspaceSymbolsFor } from "./basic-forms.js";
 import type { Documents } from "./documents.js";

@@ -12,9 +12,9 @@ import {
   type TextDocumentContentChangeEvent,
   type WorkDoneProgressServerReporter,
 } from "vscode-languageserver/node";
-import { languageOfFile } from "../../engine/language.js";
+import { languageOfFile } from "../../core/contracts/language.js";
+import { referencesIn } from "../../core/language/syntax/references.js";
 import type { TextRange } from "../../index.js";
-import { referencesIn } from "../../steps/syntax/references.js";
 import { CheckProcess, type CheckRequest } from "./check-process.js";
 import { followData } from "./data-stamps.js";
 import type { Documents } from "./documents.js";

@@ -1,14 +1,14 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
-import { present } from "../../base/present.js";
 import { CHECKS } from "../../check/decide/checks.js";
 import { decide } from "../../check/decide/decide.js";
-import { languageOfFile } from "../../engine/language.js";
-import type { Outline } from "../../engine/outline.js";
+import { present } from "../../core/base/present.js";
+import { languageOfFile } from "../../core/contracts/language.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import { useLanguage } from "../../core/report/values.js";
 import type { Progress } from "../../index.js";
 import { checkWithin } from "../../node/check-within.js";
 import { compileAnyFile, type FileCompilation } from "../../node/compile-file.js";
-import { useLanguage } from "../../report/values.js";
 import { type ExitStatus, status } from "../exit-status.js";
 import { explorerSpec } from "../explorer-spec.js";
 import { ProgressLine } from "../progress.js";

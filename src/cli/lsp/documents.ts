@@ -1,12 +1,12 @@
 import { readdirSync, realpathSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { TextDocumentContentChangeEvent } from "vscode-languageserver/node";
-import type { WorkspaceSymbol } from "../../base/editor/protocol.js";
-import { shortestFirst } from "../../base/editor/symbol-search.js";
-import { loadTla, type TlaService } from "../../languages.js";
+import type { WorkspaceSymbol } from "../../core/base/editor/protocol.js";
+import { shortestFirst } from "../../core/base/editor/symbol-search.js";
+import { loadTla, type TlaService } from "../../features/assembly/languages.js";
 import { attempt } from "../../node/attempt.js";
 import { isInside, readSpec } from "../../node/files.js";
-import { createLanguageService, type LanguageService } from "../../steps/service/service.js";
+import { createLanguageService, type LanguageService } from "../../tools/editor/service.js";
 import type { CheckRequest } from "./check-process.js";
 import { isTlaUri, libraryFolders, tlaKindOf, tlaWorkspace } from "./tla-workspace.js";
 import { normalizeUri, pathOf, uriOf } from "./uris.js";

@@ -1,14 +1,14 @@
 import { basename } from "node:path";
 import type { Location } from "vscode-languageserver/node";
-import { rangeOf } from "../../base/editor/positions.js";
-import type { Source, Span } from "../../base/source.js";
-import type { Outline } from "../../engine/outline.js";
-import { actionsOf } from "../../explore/engine-of.js";
+import { rangeOf } from "../../core/base/editor/positions.js";
+import type { Source, Span } from "../../core/base/source.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import { isStepsModel } from "../../core/language/model.js";
+import { isInSync, SYNC_FILE } from "../../core/language/modules/sync.js";
 import type { Model, TraceStep } from "../../index.js";
-import { isStepsModel } from "../../steps/model.js";
-import { isInSync, SYNC_FILE } from "../../steps/modules/sync.js";
-import { resolveUri } from "../../steps/service/document.js";
-import { importOf } from "../../steps/service/imports.js";
+import { resolveUri } from "../../tools/editor/document.js";
+import { importOf } from "../../tools/editor/imports.js";
+import { actionsOf } from "../../tools/stepping/engine-of.js";
 import { headerOffset } from "./tla-models.js";
 import { normalizeUri, uriOf } from "./uris.js";
 

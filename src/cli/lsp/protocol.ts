@@ -1,6 +1,6 @@
 import type { Diagnostic } from "vscode-languageserver/node";
+import type { CheckDocument } from "../../check/report/formats/json.js";
 import type { CheckResult, Trace } from "../../index.js";
-import type { CheckDocument } from "../../report/formats/json.js";
 import type { ExplorerSpec } from "../explorer-spec.js";
 
 /* What the language server adds to the protocol. docs/internals/language-server.md describes it. */

@@ -7,9 +7,9 @@ import {
   type ServerCapabilities,
   TextDocumentSyncKind,
 } from "vscode-languageserver/node";
-import type { EditorDiagnostic } from "../../base/editor/protocol.js";
+import type { EditorDiagnostic } from "../../core/base/editor/protocol.js";
 import { readVersion } from "../../node/version.js";
-import { semanticTokensLegend } from "../../steps/service/semantic-tokens.js";
+import { semanticTokensLegend } from "../../tools/editor/semantic-tokens.js";
 import { serveAnswers, toClientEdit, toMutable } from "./answers.js";
 import { actionsFor, diagnosticsFor, FIX, needsFix } from "./basic-forms.js";
 import { CheckCommands, type Client } from "./check-commands.js";

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from "node:fs";
 import { delimiter, dirname, join, resolve } from "node:path";
-import type { TlaWorkspace } from "../../languages.js";
+import type { TlaWorkspace } from "../../features/assembly/languages.js";
 import { attempt } from "../../node/attempt.js";
 import { isConfig, partnersOf } from "./tla-models.js";
 import { pathOf, uriOf } from "./uris.js";

@@ -1,5 +1,5 @@
 import type { Diagnostic, Position, Range, TextDocumentContentChangeEvent } from "vscode-languageserver/node";
-import { LINE_END } from "../../base/source.js";
+import { LINE_END } from "../../core/base/source.js";
 import { normalizeUri } from "./uris.js";
 
 export interface Verdict {

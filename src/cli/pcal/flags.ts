@@ -1,4 +1,4 @@
-import type { PlusCalOptions } from "../../languages.js";
+import type { PlusCalOptions } from "../../features/assembly/languages.js";
 import { type CallError, callError } from "../../node/errors.js";
 
 export interface PcalFlags extends PlusCalOptions {

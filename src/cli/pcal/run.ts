@@ -1,13 +1,13 @@
 import { existsSync } from "node:fs";
-import { limits } from "../../base/limits.js";
-import { Source } from "../../base/source.js";
-import { loadTla, type Rewritten } from "../../languages.js";
+import { limits } from "../../core/base/limits.js";
+import { Source } from "../../core/base/source.js";
+import { formatDiagnostics } from "../../core/report/diagnostics.js";
+import { sanitize } from "../../core/report/printable-text.js";
+import { loadTla, type Rewritten } from "../../features/assembly/languages.js";
 import { decodeForEditing } from "../../node/decode-text.js";
 import { CallError } from "../../node/errors.js";
 import { withActualEnding } from "../../node/file-names.js";
 import { readBytes, refuseUnwritable, writeOutput } from "../../node/files.js";
-import { formatDiagnostics } from "../../report/diagnostics.js";
-import { sanitize } from "../../report/printable-text.js";
 import { styleFor, writeError, writeOut } from "../terminal.js";
 import { type PcalFlags, parseFlags } from "./flags.js";
 

@@ -1,9 +1,9 @@
 import { lstatSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { joinWords } from "../../core/report/phrases.js";
 import { attempt } from "../../node/attempt.js";
 import { CallError, errorCode, orCallError } from "../../node/errors.js";
 import { isInside, isSameInode, readSpec } from "../../node/files.js";
-import { joinWords } from "../../report/phrases.js";
 
 /* Finds the answers that the arguments of `grade` stand for. docs/cli.md has the rules. */
 

@@ -1,12 +1,12 @@
-import type { Grade, Hint } from "../../lab/lab.js";
+import type { CheckDocument } from "../../check/report/formats/json.js";
+import { formatCsvRow } from "../../check/report/formats/table-csv.js";
+import { formatJunit, isJunit } from "../../check/report/test-results.js";
+import type { DiagnosticJson } from "../../core/report/diagnostics.js";
+import { abridgeList, joinWords } from "../../core/report/phrases.js";
+import { padToWidth, sanitize, truncate, widthOf } from "../../core/report/printable-text.js";
+import { plain, type Style } from "../../core/report/style.js";
 import { pathInCheckout } from "../../node/files.js";
-import type { DiagnosticJson } from "../../report/diagnostics.js";
-import type { CheckDocument } from "../../report/formats/json.js";
-import { formatCsvRow } from "../../report/formats/table-csv.js";
-import { abridgeList, joinWords } from "../../report/phrases.js";
-import { padToWidth, sanitize, truncate, widthOf } from "../../report/printable-text.js";
-import { plain, type Style } from "../../report/style.js";
-import { formatJunit, isJunit } from "../../report/test-results.js";
+import type { Grade, Hint } from "../../tools/lab/lab.js";
 import type { Absence } from "./grade-answers.js";
 import type { GradeFormat } from "./grade-command.js";
 

@@ -1,15 +1,15 @@
-import { type StoredFile, storedReader } from "../../base/sources/read-log.js";
-import { readLab } from "../../lab/read-lab.js";
-import type { TlaOriginal } from "../../languages.js";
-import type { Budget } from "../../mutate/budget.js";
-import type { Baseline } from "../../mutate/check-mutant.js";
-import { labSubject } from "../../mutate/lab-subject.js";
-import type { Mutant } from "../../mutate/mutant.js";
-import type { Outcome } from "../../mutate/outcome.js";
-import { type Original, type Subject, specSubject } from "../../mutate/subject.js";
-import { tlaSubject } from "../../mutate/tla-subject.js";
-import { NO_VERDICTS, type Verdicts, verdictsOf } from "../../mutate/unbroken.js";
+import { type StoredFile, storedReader } from "../../core/base/sources/read-log.js";
+import type { TlaOriginal } from "../../features/assembly/languages.js";
 import { confinedHost, type DataOptions, skipWrites } from "../../node/data-files.js";
+import { readLab } from "../../tools/lab/read-lab.js";
+import type { Budget } from "../../tools/mutate/budget.js";
+import type { Baseline } from "../../tools/mutate/check-mutant.js";
+import { labSubject } from "../../tools/mutate/lab-subject.js";
+import type { Mutant } from "../../tools/mutate/mutant.js";
+import type { Outcome } from "../../tools/mutate/outcome.js";
+import { type Original, type Subject, specSubject } from "../../tools/mutate/subject.js";
+import { tlaSubject } from "../../tools/mutate/tla-subject.js";
+import { NO_VERDICTS, type Verdicts, verdictsOf } from "../../tools/mutate/unbroken.js";
 import type { JobRunner } from "./pool-jobs.js";
 
 interface Selection {

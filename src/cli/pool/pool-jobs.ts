@@ -1,5 +1,5 @@
 import { parentPort } from "node:worker_threads";
-import type { Stage } from "../../lab/grade.js";
+import type { Stage } from "../../tools/lab/grade.js";
 import { type ExitStatus, status } from "../exit-status.js";
 import type { JobLimits, PoolRequest, ThreadReply } from "./pool-protocol.js";
 

@@ -1,5 +1,5 @@
 import { Worker } from "node:worker_threads";
-import type { Stage } from "../../lab/grade.js";
+import type { Stage } from "../../tools/lab/grade.js";
 import { STACK_MIB } from "../supervisor/supervise.js";
 import type { CommandData, CommandMessage } from "../supervisor/supervisor-messages.js";
 import type { JobLimits, JobOutcome, PoolRequest, ThreadReply } from "./pool-protocol.js";

@@ -1,4 +1,4 @@
-import type { Stage } from "../../lab/grade.js";
+import type { Stage } from "../../tools/lab/grade.js";
 
 /* The messages between a `ProcessPool`, the main thread of one of its processes, and the thread that runs the jobs. */
 

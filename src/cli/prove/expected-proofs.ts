@@ -1,15 +1,15 @@
-import { emptiedClaimOf } from "../../engine/finding.js";
-import type { Outline } from "../../engine/outline.js";
-import { type Remark, withoutRemarks } from "../../engine/remark.js";
-import { formatTimeScope } from "../../engine/remarks/time-scope.js";
+import { joinTestRemarks, listTestRemarks, type TestRemark } from "../../check/report/remarks/of-tests.js";
+import { emptiedClaimOf } from "../../core/contracts/finding.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import { type Remark, withoutRemarks } from "../../core/contracts/remark.js";
+import { formatTimeScope } from "../../core/contracts/remarks/time-scope.js";
+import { inLanguage } from "../../core/report/values.js";
 import { SpecError } from "../../node/check-file.js";
 import type { FileCompilation } from "../../node/compile-file.js";
 import type { SerialProofOptions } from "../../node/prove-in-thread.js";
 import { proveVersions } from "../../node/prove-versions.js";
-import { describeSearch, describeVerdict, listRanges, NO_ERRORS } from "../../prove/report/verdicts.js";
-import type { ProofResult } from "../../prove/result.js";
-import { joinTestRemarks, listTestRemarks, type TestRemark } from "../../report/remarks/of-tests.js";
-import { inLanguage } from "../../report/values.js";
+import { describeSearch, describeVerdict, listRanges, NO_ERRORS } from "../../tools/prove/report/verdicts.js";
+import type { ProofResult } from "../../tools/prove/result.js";
 import { withLessOptimising } from "../supervisor/optimiser.js";
 import { formatProveCommand, groupProofs, type ProofGroup } from "./proof-groups.js";
 

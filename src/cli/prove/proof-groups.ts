@@ -1,8 +1,8 @@
-import { formatCommand } from "../../base/advised-command.js";
-import { listAssignments } from "../../engine/language/combinations.js";
-import type { Outline } from "../../engine/outline.js";
+import { formatCommand } from "../../core/base/advised-command.js";
+import { listAssignments } from "../../core/contracts/language/combinations.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import { groupBy } from "../../core/report/plain-data.js";
 import { givenOf } from "../../node/compile-file.js";
-import { groupBy } from "../../report/plain-data.js";
 
 /** The claims that a model expects to be proved for every value of the same constants. One proof serves them all. */
 export interface ProofGroup {

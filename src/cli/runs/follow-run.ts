@@ -1,11 +1,11 @@
-import type { Diagnostic } from "../../base/diagnostic.js";
 import { decide } from "../../check/decide/decide.js";
 import type { Decision } from "../../check/decide/decision.js";
 import type { Way } from "../../check/decide/way.js";
-import type { Outline } from "../../engine/outline.js";
-import type { CheckResult } from "../../engine/result.js";
-import { createStepper } from "../../explore/stepper.js";
-import { runResult } from "../../explore/walk-result.js";
+import type { Diagnostic } from "../../core/base/diagnostic.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import type { CheckResult } from "../../core/contracts/result.js";
+import { createStepper } from "../../tools/stepping/stepper.js";
+import { runResult } from "../../tools/stepping/walk-result.js";
 
 interface RunLimits {
   /** Seconds. */

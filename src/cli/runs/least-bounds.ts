@@ -1,9 +1,9 @@
-import { type Bounds, leastEnough, listAxes, withBound } from "../../base/bounds.js";
-import { present } from "../../base/present.js";
-import { languageOf } from "../../engine/abi/language.js";
-import type { Datum } from "../../engine/datum.js";
-import type { Outline } from "../../engine/outline.js";
-import type { Trace } from "../../engine/result.js";
+import { type Bounds, leastEnough, listAxes, withBound } from "../../core/base/bounds.js";
+import { present } from "../../core/base/present.js";
+import type { Datum } from "../../core/contracts/datum.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import type { Trace } from "../../core/contracts/result.js";
+import { languageOf } from "../../speed/language.js";
 
 /** See `RunVerdict.bounds`. The trace is that of the whole run. */
 export function listLeastBounds(model: Outline, trace: Trace): readonly Bounds[] | undefined {

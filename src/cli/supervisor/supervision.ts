@@ -1,11 +1,11 @@
-import { withNewFailures } from "../../agenda/finds.js";
+import { withNewFailures } from "../../check/agenda/finds.js";
 import { startClock } from "../../check/clock.js";
 import type { InternalOptions } from "../../check/options.js";
-import { lengthOf } from "../../check/outcome/trace.js";
-import type { Untraced } from "../../check/outcome/untraced.js";
 import { undecidedResult } from "../../check/undecided-result.js";
-import type { Outline } from "../../engine/outline.js";
-import type { CheckResult } from "../../engine/result.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import type { CheckResult } from "../../core/contracts/result.js";
+import { lengthOf } from "../../core/verdict/trace.js";
+import type { Untraced } from "../../core/verdict/untraced.js";
 import type { Checkpoint, Progress } from "../../index.js";
 import type { Supervision, Supervisor } from "../../node/check-within.js";
 import { defaultMemory } from "../../node/free-memory.js";

@@ -1,6 +1,6 @@
 import { relative } from "node:path";
+import { sanitize } from "../../core/report/printable-text.js";
 import { stampOf } from "../../node/watch/inputs.js";
-import { sanitize } from "../../report/printable-text.js";
 import { status } from "../exit-status.js";
 import type { WatchMessage } from "./supervisor-messages.js";
 import { WatchedFiles } from "./watched-files.js";

@@ -1,5 +1,5 @@
-import { limits } from "../../base/limits.js";
-import type { Additions } from "../../languages.js";
+import { limits } from "../../core/base/limits.js";
+import type { Additions } from "../../features/assembly/languages.js";
 import { attempt } from "../../node/attempt.js";
 import { readBytes } from "../../node/files.js";
 import { FlagError, type TlcFlags } from "./flags.js";

@@ -1,4 +1,4 @@
-import type { ActionCount, ActionCounts } from "../../engine/search-counters.js";
+import type { ActionCount, ActionCounts } from "../../core/contracts/search-counters.js";
 import type { Job } from "./load.js";
 import { codes, formatLocation, formatNow } from "./messages.js";
 

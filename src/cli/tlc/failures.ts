@@ -1,10 +1,10 @@
-import { error } from "../../base/diagnostic.js";
-import { locationOf } from "../../base/module-location.js";
-import { present } from "../../base/present.js";
-import type { Untraced } from "../../check/outcome/untraced.js";
-import { notationOf } from "../../engine/notation.js";
-import type { CheckResult, ClaimResult, FaultResult, Trace } from "../../engine/result.js";
-import type { TlcTrace } from "../../languages.js";
+import { error } from "../../core/base/diagnostic.js";
+import { locationOf } from "../../core/base/module-location.js";
+import { present } from "../../core/base/present.js";
+import { notationOf } from "../../core/contracts/notation.js";
+import type { CheckResult, ClaimResult, FaultResult, Trace } from "../../core/contracts/result.js";
+import type { Untraced } from "../../core/verdict/untraced.js";
+import type { TlcTrace } from "../../features/assembly/languages.js";
 import { send } from "../supervisor/supervisor-messages.js";
 import { writeTraceFiles } from "./dumps.js";
 import { describe, type Job } from "./load.js";

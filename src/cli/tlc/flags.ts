@@ -1,5 +1,5 @@
 import { delimiter } from "node:path";
-import { quoteForShell } from "../../base/advised-command.js";
+import { quoteForShell } from "../../core/base/advised-command.js";
 import { countCores } from "../../node/free-memory.js";
 import { MAX_WORKERS } from "../option-values.js";
 

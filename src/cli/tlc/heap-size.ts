@@ -1,6 +1,6 @@
-import { selectClaims } from "../../check/select-claims.js";
 import { graphClaims } from "../../check/temporal/graph-claims.js";
-import type { CheckResult } from "../../engine/result.js";
+import type { CheckResult } from "../../core/contracts/result.js";
+import { selectClaims } from "../../core/verdict/select-claims.js";
 import { reclaimMemory } from "../../node/heap-watch.js";
 import type { Job } from "./load.js";
 

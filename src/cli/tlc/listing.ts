@@ -1,5 +1,5 @@
 import type { ViolationListener } from "../../check/listing-search.js";
-import type { TlcTrace } from "../../languages.js";
+import type { TlcTrace } from "../../features/assembly/languages.js";
 import { printFailure, violationOf } from "./failures.js";
 import type { Job } from "./load.js";
 

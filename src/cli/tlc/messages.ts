@@ -1,6 +1,6 @@
-import { locationOf } from "../../base/module-location.js";
-import type { Source, Span } from "../../base/source.js";
-import { sanitize } from "../../report/printable-text.js";
+import { locationOf } from "../../core/base/module-location.js";
+import type { Source, Span } from "../../core/base/source.js";
+import { sanitize } from "../../core/report/printable-text.js";
 import type { TlcFlags } from "./flags.js";
 
 /** The codes by which `-tool` identifies messages. */

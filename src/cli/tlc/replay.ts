@@ -1,14 +1,14 @@
 import { readdirSync, realpathSync } from "node:fs";
 import { basename, delimiter, dirname, resolve } from "node:path";
-import { quoteForShell } from "../../base/advised-command.js";
-import { isUntraced } from "../../check/outcome/untraced.js";
-import type { Outline } from "../../engine/outline.js";
-import type { CheckResult } from "../../engine/result.js";
-import { loadTla, type Violation } from "../../languages.js";
+import { inOrderOfTraces } from "../../check/report/claims.js";
+import { quoteForShell } from "../../core/base/advised-command.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import type { CheckResult } from "../../core/contracts/result.js";
+import { sanitize } from "../../core/report/printable-text.js";
+import { isUntraced } from "../../core/verdict/untraced.js";
+import { loadTla, type Violation } from "../../features/assembly/languages.js";
 import { attempt } from "../../node/attempt.js";
 import { isStandardOutput } from "../../node/files.js";
-import { inOrderOfTraces } from "../../report/claims.js";
-import { sanitize } from "../../report/printable-text.js";
 import { writeError, writeOut } from "../terminal.js";
 
 /* `--format tlc` of `check` and `trace`: writes a file with which TLC reaches a violation, and prints the call. */

@@ -1,10 +1,10 @@
-import { present } from "../../base/present.js";
+import { present } from "../../core/base/present.js";
+import { useLanguage } from "../../core/report/values.js";
 import { CallError } from "../../node/errors.js";
 import { writeOutput } from "../../node/files.js";
 import { defaultMemory } from "../../node/free-memory.js";
 import { reclaimMemory } from "../../node/heap-watch.js";
 import { readVersion } from "../../node/version.js";
-import { useLanguage } from "../../report/values.js";
 import { reportFailure } from "../report-failure.js";
 import { continueAfterReport, termination } from "../supervisor/supervisor-messages.js";
 import { writeOut } from "../terminal.js";

@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import type { Diagnostic } from "../../base/diagnostic.js";
-import { locationOf } from "../../base/module-location.js";
-import type { Source } from "../../base/source.js";
-import { loadTla } from "../../languages.js";
+import type { Diagnostic } from "../../core/base/diagnostic.js";
+import { locationOf } from "../../core/base/module-location.js";
+import type { Source } from "../../core/base/source.js";
+import { loadTla } from "../../features/assembly/languages.js";
 import { orCallError } from "../../node/errors.js";
 import { readVersion } from "../../node/version.js";
 import { readSpec } from "../read-spec.js";

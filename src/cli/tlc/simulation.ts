@@ -1,6 +1,6 @@
 import { startClock } from "../../check/clock.js";
 import { type SimulationProgress, simulate } from "../../check/simulation/simulate.js";
-import type { ActionCounts } from "../../engine/search-counters.js";
+import type { ActionCounts } from "../../core/contracts/search-counters.js";
 import { affordableWorkers } from "../../node/resource-limits.js";
 import { NodeThreads } from "../../node/search-threads.js";
 import { onSlowdown } from "../progress.js";

@@ -1,7 +1,7 @@
-import type { Datum } from "../../engine/datum.js";
-import { notationOf } from "../../engine/notation.js";
-import type { NamedValue } from "../../engine/result.js";
-import type { TlcAction, TlcState, TlcTrace } from "../../languages.js";
+import type { Datum } from "../../core/contracts/datum.js";
+import { notationOf } from "../../core/contracts/notation.js";
+import type { NamedValue } from "../../core/contracts/result.js";
+import type { TlcAction, TlcState, TlcTrace } from "../../features/assembly/languages.js";
 import type { Job } from "./load.js";
 import { codes, formatLocation } from "./messages.js";
 

@@ -1,17 +1,17 @@
 import { Worker } from "node:worker_threads";
-import { passedIn, withNewFailures, withoutPassed } from "../../agenda/finds.js";
-import { FOUND_ELSEWHERE, hunt } from "../../agenda/hunt.js";
-import { withCountsOf } from "../../agenda/hunt-account.js";
-import { MAX_STACK_ROOM } from "../../base/limits.js";
-import { switchVariables } from "../../base/shortcuts.js";
+import { passedIn, withNewFailures, withoutPassed } from "../../check/agenda/finds.js";
 import type { Failures } from "../../check/monitor/monitored.js";
 import { type InternalOptions, splitOptions } from "../../check/options.js";
-import { shortestFailureIn } from "../../check/outcome/trace.js";
-import type { Untraced } from "../../check/outcome/untraced.js";
 import { refuseUncheckable } from "../../check/temporal/uncheckable.js";
-import { mix } from "../../engine/draws.js";
-import type { Outline } from "../../engine/outline.js";
-import type { CheckResult } from "../../engine/result.js";
+import { MAX_STACK_ROOM } from "../../core/base/limits.js";
+import { switchVariables } from "../../core/base/shortcuts.js";
+import { mix } from "../../core/contracts/draws.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import type { CheckResult } from "../../core/contracts/result.js";
+import { shortestFailureIn } from "../../core/verdict/trace.js";
+import type { Untraced } from "../../core/verdict/untraced.js";
+import { FOUND_ELSEWHERE, hunt } from "../../features/assembly/hunt.js";
+import { withCountsOf } from "../../features/hunt/hunt-account.js";
 import { cloneableInputOf } from "../compile-file.js";
 import { isOutOfMemory } from "../errors.js";
 

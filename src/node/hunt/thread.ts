@@ -1,12 +1,12 @@
 import { parentPort, workerData } from "node:worker_threads";
-import { hunt } from "../../agenda/hunt.js";
-import { present } from "../../base/present.js";
-import { storedReader } from "../../base/sources/read-log.js";
 import { splitOptions } from "../../check/options.js";
-import type { Untraced } from "../../check/outcome/untraced.js";
-import type { Outline } from "../../engine/outline.js";
-import type { CheckResult } from "../../engine/result.js";
-import { compile } from "../../steps/compile.js";
+import { present } from "../../core/base/present.js";
+import { storedReader } from "../../core/base/sources/read-log.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import type { CheckResult } from "../../core/contracts/result.js";
+import type { Untraced } from "../../core/verdict/untraced.js";
+import { hunt } from "../../features/assembly/hunt.js";
+import { compile } from "../../features/assembly/steps/compile.js";
 import type { HuntJob } from "./in-threads.js";
 
 /* The script of each further worker of a hunt. It sends its failures before their traces, and all that it knows. */

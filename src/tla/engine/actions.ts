@@ -1,9 +1,9 @@
-import { present } from "../../base/present.js";
-import { isSwitchedOff } from "../../base/shortcuts.js";
-import { cover, type Span } from "../../base/source.js";
-import type { BranchOrigin } from "../../engine/branch-origin.js";
-import { MAX_LISTED } from "../../engine/draws.js";
-import type { Transition } from "../../engine/transition-system.js";
+import { present } from "../../core/base/present.js";
+import { isSwitchedOff } from "../../core/base/shortcuts.js";
+import { cover, type Span } from "../../core/base/source.js";
+import type { BranchOrigin } from "../../core/contracts/branch-origin.js";
+import { MAX_LISTED } from "../../core/contracts/draws.js";
+import type { Transition } from "../../core/contracts/transition-system.js";
 import type { Definition, Expr, ExprNode } from "../core.js";
 import { Cell } from "../evaluate/context.js";
 import { type Evaluator, is, namesBoundBy, part, setsOf, type Term, type TermOf } from "../evaluate/index.js";
@@ -35,7 +35,7 @@ export interface NamedAction {
   readonly choices?: readonly number[] | undefined;
   /** Its disjunct in each `\/` from `Next` on, with the name of the action there. */
   readonly disjuncts?: readonly { readonly fork: Expr; readonly index: number; readonly name: string }[] | undefined;
-  /** True if an `\E` around it ranges over a wide set: see engine/draws.ts. */
+  /** True if an `\E` around it ranges over a wide set: see core/contracts/draws.ts. */
   readonly isOfWideSet?: boolean | undefined;
   /** The value of the outermost `\E`, which is usually a process. */
   readonly member?: Binding["value"] | undefined;

@@ -1,4 +1,4 @@
-import type { Span } from "../../base/source.js";
+import type { Span } from "../../core/base/source.js";
 import type { Named } from "../core.js";
 import { type Evaluator, Level, part, type Term } from "../evaluate/index.js";
 import * as errors from "./errors.js";

@@ -1,4 +1,4 @@
-import { present } from "../../base/present.js";
+import { present } from "../../core/base/present.js";
 import {
   type Call,
   type CallBranch,
@@ -6,10 +6,10 @@ import {
   keepingLast,
   type Signature,
   type WantedCall,
-} from "../../engine/calls.js";
-import type { Engine } from "../../engine/engine.js";
-import type { NamedValue, TraceStep } from "../../engine/result.js";
-import { catchFault, type Fault } from "../../engine/transition-system.js";
+} from "../../core/contracts/calls.js";
+import type { Engine } from "../../core/contracts/engine.js";
+import type { NamedValue, TraceStep } from "../../core/contracts/result.js";
+import { catchFault, type Fault } from "../../core/contracts/transition-system.js";
 import type { TrailEntry } from "../evaluate/index.js";
 import { Heap, toDatum, type Value } from "../values/index.js";
 import type { NamedAction } from "./actions.js";

@@ -1,7 +1,7 @@
-import { present } from "../../base/present.js";
-import type { Span } from "../../base/source.js";
-import { excerptOf } from "../../engine/outline.js";
-import { EvaluationFault, type Fault, resultOrFault } from "../../engine/transition-system.js";
+import { present } from "../../core/base/present.js";
+import type { Span } from "../../core/base/source.js";
+import { excerptOf } from "../../core/contracts/outline.js";
+import { EvaluationFault, type Fault, resultOrFault } from "../../core/contracts/transition-system.js";
 import type { Spec } from "../core.js";
 import { type AsymmetryWatch, Level, type Term } from "../evaluate/index.js";
 import type { Heap } from "../values/index.js";

@@ -1,8 +1,8 @@
-import { faultPlace } from "../../base/claims.js";
-import type { Diagnostic } from "../../base/diagnostic.js";
-import type { Span } from "../../base/source.js";
-import type { CheckResult, Explanation, FaultResult } from "../../engine/result.js";
-import { type Fault, type Part, resultOrFault } from "../../engine/transition-system.js";
+import { faultPlace } from "../../core/base/claims.js";
+import type { Diagnostic } from "../../core/base/diagnostic.js";
+import type { Span } from "../../core/base/source.js";
+import type { CheckResult, Explanation, FaultResult } from "../../core/contracts/result.js";
+import { type Fault, type Part, resultOrFault } from "../../core/contracts/transition-system.js";
 import type { Named } from "../core.js";
 import { Level } from "../evaluate/index.js";
 import { termAtMost } from "./behaviour.js";

@@ -1,6 +1,6 @@
-import { CallError, exceedsMemory } from "../../base/call-error.js";
-import type { Diagnostic } from "../../base/diagnostic.js";
-import { EvaluationFault } from "../../engine/transition-system.js";
+import { CallError, exceedsMemory } from "../../core/base/call-error.js";
+import type { Diagnostic } from "../../core/base/diagnostic.js";
+import { EvaluationFault } from "../../core/contracts/transition-system.js";
 import type { DataHost, Expr, Named, Spec } from "../core.js";
 import {
   accessOf,

@@ -1,9 +1,9 @@
-import type { Warning } from "../../base/warning.js";
-import type { Datum } from "../../engine/datum.js";
-import { type Draws, finishHash, mix } from "../../engine/draws.js";
-import type { Slowdown } from "../../engine/note.js";
-import { SearchCounters } from "../../engine/search-counters.js";
-import { EvaluationFault } from "../../engine/transition-system.js";
+import type { Warning } from "../../core/base/warning.js";
+import type { Datum } from "../../core/contracts/datum.js";
+import { type Draws, finishHash, mix } from "../../core/contracts/draws.js";
+import type { Slowdown } from "../../core/contracts/note.js";
+import { SearchCounters } from "../../core/contracts/search-counters.js";
+import { EvaluationFault } from "../../core/contracts/transition-system.js";
 import type { Definition } from "../core.js";
 import { omissionError } from "../evaluate/enabled/subscripts.js";
 import type { Hooks } from "../library/index.js";

@@ -1,5 +1,5 @@
-import { withCause } from "../../base/cause.js";
-import { UNKNOWN_TLA_CLAIM } from "../../base/claims.js";
+import { withCause } from "../../core/base/cause.js";
+import { UNKNOWN_TLA_CLAIM } from "../../core/base/claims.js";
 import {
   type Diagnostic,
   error,
@@ -8,10 +8,10 @@ import {
   suggestionHint,
   warning,
   withAdvice,
-} from "../../base/diagnostic.js";
-import { isInside, type Span } from "../../base/source.js";
-import { notationOf } from "../../engine/notation.js";
-import type { Fault } from "../../engine/transition-system.js";
+} from "../../core/base/diagnostic.js";
+import { isInside, type Span } from "../../core/base/source.js";
+import { notationOf } from "../../core/contracts/notation.js";
+import type { Fault } from "../../core/contracts/transition-system.js";
 import type { Named, Spec } from "../core.js";
 import { describeMixture, type Mixture } from "../evaluate/index.js";
 

@@ -1,8 +1,8 @@
-import { present } from "../../base/present.js";
-import type { Warning } from "../../base/warning.js";
-import { findingOn } from "../../engine/finding.js";
-import { listRemarks, type Remark, subjectOf } from "../../engine/remark.js";
-import type { CheckResult } from "../../engine/result.js";
+import { present } from "../../core/base/present.js";
+import type { Warning } from "../../core/base/warning.js";
+import { findingOn } from "../../core/contracts/finding.js";
+import { listRemarks, type Remark, subjectOf } from "../../core/contracts/remark.js";
+import type { CheckResult } from "../../core/contracts/result.js";
 import type { ExprNode, Named } from "../core.js";
 import { bodyOf, nativeNameOf, reachedFrom, searchedIn, type Term } from "../evaluate/index.js";
 import { nativeOf, UNREAD_WRITE } from "../library/index.js";

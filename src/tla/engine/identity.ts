@@ -1,4 +1,4 @@
-import { catchFault, resultOrFault, type Truth } from "../../engine/transition-system.js";
+import { catchFault, resultOrFault, type Truth } from "../../core/contracts/transition-system.js";
 import type { Spec } from "../core.js";
 import { fromInteger, UNSET, type Value } from "../values/index.js";
 import { defersConstraints, hasVolatileConstraints } from "./findings.js";

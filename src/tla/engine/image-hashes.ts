@@ -1,5 +1,5 @@
-import { isSwitchedOff } from "../../base/shortcuts.js";
-import { finishHash } from "../../engine/draws.js";
+import { isSwitchedOff } from "../../core/base/shortcuts.js";
+import { finishHash } from "../../core/contracts/draws.js";
 import {
   domainOf,
   elementAt,

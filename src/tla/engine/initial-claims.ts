@@ -1,4 +1,4 @@
-import { resultOrFault } from "../../engine/transition-system.js";
+import { resultOrFault } from "../../core/contracts/transition-system.js";
 import type { Term } from "../evaluate/index.js";
 import type { Machine, Predicate } from "./machine.js";
 

@@ -1,7 +1,7 @@
-import { defaultEntriesOf } from "../../base/default-config.js";
-import type { ClaimOutline, Outline, TlaOutline } from "../../engine/outline.js";
-import { type Remark, remarkOn } from "../../engine/remark.js";
-import type { NamedValue } from "../../engine/result.js";
+import { defaultEntriesOf } from "../../core/base/default-config.js";
+import type { ClaimOutline, Outline, TlaOutline } from "../../core/contracts/outline.js";
+import { type Remark, remarkOn } from "../../core/contracts/remark.js";
+import type { NamedValue } from "../../core/contracts/result.js";
 import type { Spec, SpecInput } from "../core.js";
 import { datumOf } from "./explain/parts.js";
 import type { Machine } from "./machine.js";

@@ -1,4 +1,4 @@
-import { resultOrFault } from "../../engine/transition-system.js";
+import { resultOrFault } from "../../core/contracts/transition-system.js";
 import type { Expr } from "../core.js";
 import { type Evaluator, part, type Term } from "../evaluate/index.js";
 import { componentsOf } from "../evaluate/logic.js";

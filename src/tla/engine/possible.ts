@@ -1,5 +1,5 @@
-import type { CheckResult } from "../../engine/result.js";
-import { type Fault, resultOrFault } from "../../engine/transition-system.js";
+import type { CheckResult } from "../../core/contracts/result.js";
+import { type Fault, resultOrFault } from "../../core/contracts/transition-system.js";
 import type { Named } from "../core.js";
 import { Level } from "../evaluate/index.js";
 import { fromDatum, fromString, toDatum } from "../values/index.js";

@@ -1,6 +1,6 @@
 /* Two processes of PlusCal with one identifier share their `pc`, so the second never runs. */
-import { error } from "../../base/diagnostic.js";
-import { isInside, type Span } from "../../base/source.js";
+import { error } from "../../core/base/diagnostic.js";
+import { isInside, type Span } from "../../core/base/source.js";
 import type { Expr } from "../core.js";
 import { type Evaluator, part, type Term } from "../evaluate/index.js";
 import { elementsOf, explicit, force, show, type Value } from "../values/index.js";

@@ -1,10 +1,10 @@
-import { CallError } from "../../base/call-error.js";
-import type { Diagnostic } from "../../base/diagnostic.js";
-import { locateDiagnostic } from "../../base/sources/locate.js";
-import type { Datum } from "../../engine/datum.js";
-import type { Query } from "../../engine/engine.js";
-import type { ShowLine } from "../../engine/result.js";
-import { catchFault, EvaluationFault } from "../../engine/transition-system.js";
+import { CallError } from "../../core/base/call-error.js";
+import type { Diagnostic } from "../../core/base/diagnostic.js";
+import { locateDiagnostic } from "../../core/base/sources/locate.js";
+import type { Datum } from "../../core/contracts/datum.js";
+import type { Query } from "../../core/contracts/engine.js";
+import type { ShowLine } from "../../core/contracts/result.js";
+import { catchFault, EvaluationFault } from "../../core/contracts/transition-system.js";
 import { Level, type Term } from "../evaluate/index.js";
 import { resolveQuery } from "../modules/index.js";
 import { toDatum, ValueError } from "../values/index.js";

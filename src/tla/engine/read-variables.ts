@@ -1,4 +1,4 @@
-import { present } from "../../base/present.js";
+import { present } from "../../core/base/present.js";
 import type { Expr, Name, Spec, SpecData } from "../core.js";
 import { accessOf, bodyOf, childrenOf, expressionsOf } from "../evaluate/index.js";
 import { type LoadOptions, loadSpec } from "../modules/index.js";

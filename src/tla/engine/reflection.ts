@@ -1,6 +1,6 @@
-import { locationOf } from "../../base/module-location.js";
-import type { Span } from "../../base/source.js";
-import type { Datum } from "../../engine/datum.js";
+import { locationOf } from "../../core/base/module-location.js";
+import type { Span } from "../../core/base/source.js";
+import type { Datum } from "../../core/contracts/datum.js";
 import type { Named } from "../core.js";
 import type { Term } from "../evaluate/index.js";
 import { wholeSpan } from "./actions.js";

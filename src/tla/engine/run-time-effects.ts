@@ -1,5 +1,5 @@
-import type { Refused } from "../../engine/engine.js";
-import type { CompileModelOptions } from "../../engine/language/compiling.js";
+import type { Refused } from "../../core/contracts/engine.js";
+import type { CompileModelOptions } from "../../speed/abi/compiling.js";
 import type { ExprNode } from "../core.js";
 import { accessOf, reachedBy, searchedIn } from "../evaluate/index.js";
 import { nativeOf, UNREAD_WRITE } from "../library/index.js";

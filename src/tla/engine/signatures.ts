@@ -1,4 +1,4 @@
-import type { Signature } from "../../engine/calls.js";
+import type { Signature } from "../../core/contracts/calls.js";
 import {
   type Evaluator,
   Level,

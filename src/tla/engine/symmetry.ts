@@ -1,9 +1,9 @@
-import { type Diagnostic, error } from "../../base/diagnostic.js";
-import { present } from "../../base/present.js";
-import type { Engine, Symmetry } from "../../engine/engine.js";
-import { findingOn } from "../../engine/finding.js";
-import type { Remark } from "../../engine/remark.js";
-import { catchFault } from "../../engine/transition-system.js";
+import { type Diagnostic, error } from "../../core/base/diagnostic.js";
+import { present } from "../../core/base/present.js";
+import type { Engine, Symmetry } from "../../core/contracts/engine.js";
+import { findingOn } from "../../core/contracts/finding.js";
+import type { Remark } from "../../core/contracts/remark.js";
+import { catchFault } from "../../core/contracts/transition-system.js";
 import type { Spec } from "../core.js";
 import { isWriting, Level } from "../evaluate/index.js";
 import { termAtMost } from "./behaviour.js";

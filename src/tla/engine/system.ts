@@ -1,5 +1,5 @@
-import { present } from "../../base/present.js";
-import { type Draws, keyAt, mix } from "../../engine/draws.js";
+import { present } from "../../core/base/present.js";
+import { type Draws, keyAt, mix } from "../../core/contracts/draws.js";
 import {
   type Fault,
   resultOrFault,
@@ -7,7 +7,7 @@ import {
   type Transition,
   type TransitionSystem,
   type Truth,
-} from "../../engine/transition-system.js";
+} from "../../core/contracts/transition-system.js";
 import type { Term } from "../evaluate/index.js";
 import { UNSET } from "../values/index.js";
 import { defersConstraints, unrepeatableCall } from "./findings.js";

@@ -1,6 +1,6 @@
-import { DiagnosticError } from "../../base/diagnostic-error.js";
-import { unlessThrown } from "../../base/unless-thrown.js";
-import { catchFault, EvaluationFault } from "../../engine/transition-system.js";
+import { DiagnosticError } from "../../core/base/diagnostic-error.js";
+import { unlessThrown } from "../../core/base/unless-thrown.js";
+import { catchFault, EvaluationFault } from "../../core/contracts/transition-system.js";
 import type { Definition, Expr, ExprNode } from "../core.js";
 import { type Case, type Evaluator, Level, part, type Term } from "../evaluate/index.js";
 

@@ -1,6 +1,6 @@
-import { present } from "../../base/present.js";
-import type { Span } from "../../base/source.js";
-import type { NamedValue } from "../../engine/result.js";
+import { present } from "../../core/base/present.js";
+import type { Span } from "../../core/base/source.js";
+import type { NamedValue } from "../../core/contracts/result.js";
 import { datumOf } from "./explain/parts.js";
 import type { Machine } from "./machine.js";
 import { calledDefinition, isConstant, unfolded } from "./terms.js";

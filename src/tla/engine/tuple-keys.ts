@@ -1,4 +1,4 @@
-import { isSwitchedOff } from "../../base/shortcuts.js";
+import { isSwitchedOff } from "../../core/base/shortcuts.js";
 import { type Heap, tupleDomain, tupleOf, UNSET, type Value } from "../values/index.js";
 import { FUNCTION, HAS_MODEL, IS_TUPLE } from "../values/nodes.js";
 import { pair } from "./image-hashes.js";

@@ -1,5 +1,5 @@
-import { isSwitchedOff } from "../../base/shortcuts.js";
-import { catchFault } from "../../engine/transition-system.js";
+import { isSwitchedOff } from "../../core/base/shortcuts.js";
+import { catchFault } from "../../core/contracts/transition-system.js";
 import type { Expr } from "../core.js";
 import { isSymmetricNative } from "../evaluate/asymmetry.js";
 import { type AsymmetryWatch, type Evaluator, is, part, type Term, type TermOf } from "../evaluate/index.js";

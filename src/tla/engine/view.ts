@@ -1,5 +1,5 @@
-import { isSwitchedOff } from "../../base/shortcuts.js";
-import { catchFault, EvaluationFault } from "../../engine/transition-system.js";
+import { isSwitchedOff } from "../../core/base/shortcuts.js";
+import { catchFault, EvaluationFault } from "../../core/contracts/transition-system.js";
 import type { Named } from "../core.js";
 import { Evaluator, part, type Term } from "../evaluate/index.js";
 import { compare, FALSE, isStorable, modelValue, TRUE, tupleOf, UNSET, type Value, valueAt } from "../values/index.js";

@@ -1,4 +1,4 @@
-import { addArms, wordsFor } from "../../engine/arms.js";
+import { addArms, wordsFor } from "../../core/contracts/arms.js";
 import type { Expr, Spec } from "../core.js";
 import { armsOf, reachedBy } from "../expressions.js";
 import { traverse } from "./children.js";
@@ -6,7 +6,7 @@ import type { Runtime, Step } from "./context.js";
 import type { Term } from "./scope.js";
 import { Level } from "./summary.js";
 
-/** Numbers the arms of a spec, and notes those that the evaluator takes: see engine/arms.ts. */
+/** Numbers the arms of a spec, and notes those that the evaluator takes: see core/contracts/arms.ts. */
 export class Arms {
   /** All forks that `Next` can reach, also those that are no actions. */
   readonly forks: readonly Expr[];

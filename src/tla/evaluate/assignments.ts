@@ -1,4 +1,4 @@
-import type { EvaluationFault } from "../../engine/transition-system.js";
+import type { EvaluationFault } from "../../core/contracts/transition-system.js";
 import type { Expr } from "../core.js";
 import { bodyOf, nativeNameOf, reachedFrom, setsOf } from "../expressions.js";
 import { NO_CHANGE, type Probe } from "../memo/index.js";

@@ -1,5 +1,5 @@
-import type { Span } from "../../base/source.js";
-import { catchFault } from "../../engine/transition-system.js";
+import type { Span } from "../../core/base/source.js";
+import { catchFault } from "../../core/contracts/transition-system.js";
 import type { ExprNode } from "../core.js";
 import type { Native } from "../library/index.js";
 import { domainOf, type Heap, indexIn, isStorable, UNSET, type Value, valueAt } from "../values/index.js";

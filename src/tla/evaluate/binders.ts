@@ -1,5 +1,5 @@
-import { isStackOverflow } from "../../base/limits.js";
-import { OutOfWork } from "../../base/meter.js";
+import { isStackOverflow } from "../../core/base/limits.js";
+import { OutOfWork } from "../../core/base/meter.js";
 import type { Binder, Parameter } from "../core.js";
 import { NotInScratch, OutOfCredit } from "../values/heap.js";
 import {

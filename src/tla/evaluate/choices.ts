@@ -1,4 +1,4 @@
-import { closureOf } from "../../base/closure.js";
+import { closureOf } from "../../core/base/closure.js";
 import type { Expr, ExprNode, Spec } from "../core.js";
 import { bodyOf, childrenOf, reachedFrom, subactionsOf } from "../expressions.js";
 import type { Runtime } from "./context.js";

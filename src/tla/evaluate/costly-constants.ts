@@ -1,6 +1,6 @@
-import { meter, OutOfWork } from "../../base/meter.js";
-import { isSwitchedOff } from "../../base/shortcuts.js";
-import { unlessThrown } from "../../base/unless-thrown.js";
+import { meter, OutOfWork } from "../../core/base/meter.js";
+import { isSwitchedOff } from "../../core/base/shortcuts.js";
+import { unlessThrown } from "../../core/base/unless-thrown.js";
 import type { Expr } from "../core.js";
 import type { Heap, Value } from "../values/index.js";
 import { isClosed } from "./asymmetry.js";

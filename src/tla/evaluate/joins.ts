@@ -1,5 +1,5 @@
-import { present } from "../../base/present.js";
-import { isSwitchedOff } from "../../base/shortcuts.js";
+import { present } from "../../core/base/present.js";
+import { isSwitchedOff } from "../../core/base/shortcuts.js";
 import type { Expr, Parameter } from "../core.js";
 import { childrenOf } from "../expressions.js";
 import type { PartsTest } from "../values/heap.js";

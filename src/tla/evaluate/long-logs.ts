@@ -1,4 +1,4 @@
-import { EvaluationFault } from "../../engine/transition-system.js";
+import { EvaluationFault } from "../../core/contracts/transition-system.js";
 import type { Expr } from "../core.js";
 import type { Value } from "../values/index.js";
 import { loops } from "./binders.js";

@@ -1,4 +1,4 @@
-import { isSwitchedOff } from "../../base/shortcuts.js";
+import { isSwitchedOff } from "../../core/base/shortcuts.js";
 import { truth } from "./compile.js";
 import { type Cell, type Context, deferred, type Step, type Test } from "./context.js";
 import { expand } from "./names.js";

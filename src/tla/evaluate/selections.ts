@@ -1,4 +1,4 @@
-import { isSwitchedOff } from "../../base/shortcuts.js";
+import { isSwitchedOff } from "../../core/base/shortcuts.js";
 import type { Binder, Declaration, Expr, Parameter } from "../core.js";
 import { childrenOf } from "../expressions.js";
 import { type Probe, Selection, ValueSite } from "../memo/index.js";

@@ -1,4 +1,4 @@
-import { isSwitchedOff } from "../../base/shortcuts.js";
+import { isSwitchedOff } from "../../core/base/shortcuts.js";
 import type { Expr } from "../core.js";
 import { sortedSetOf, type Value } from "../values/index.js";
 import { asFirstGuard, type Goal } from "./actions.js";

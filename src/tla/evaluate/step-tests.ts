@@ -1,4 +1,4 @@
-import { present } from "../../base/present.js";
+import { present } from "../../core/base/present.js";
 import type { Expr } from "../core.js";
 import { equal, isStorable, UNSET, type Value } from "../values/index.js";
 import { loops } from "./binders.js";

@@ -1,5 +1,5 @@
-import { isStackOverflow } from "../../base/limits.js";
-import { EvaluationFault } from "../../engine/transition-system.js";
+import { isStackOverflow } from "../../core/base/limits.js";
+import { EvaluationFault } from "../../core/contracts/transition-system.js";
 import { type Branches, type Site, TooManyBranches } from "../memo/index.js";
 import type { Step } from "./context.js";
 

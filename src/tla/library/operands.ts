@@ -1,4 +1,4 @@
-import { spendUnit } from "../../base/meter.js";
+import { spendUnit } from "../../core/base/meter.js";
 import {
   apply,
   brief,

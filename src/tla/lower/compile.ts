@@ -1,16 +1,16 @@
-import { present } from "../../base/present.js";
-import type { CompiledModel, EmitTarget, EmittedFunctions, EmittedInitial } from "../../engine/abi/abi.js";
-import { allocateEvaluation } from "../../typed/compiler/compile.js";
-import type { ModuleContext } from "../../typed/compiler/context/module-context.js";
+import { present } from "../../core/base/present.js";
+import type { CompiledModel, EmitTarget, EmittedFunctions, EmittedInitial } from "../../speed/abi/abi.js";
+import { allocateEvaluation } from "../../speed/compiler/compile.js";
+import type { ModuleContext } from "../../speed/compiler/context/module-context.js";
 import {
   type ClaimIndices,
   writeCheckState,
   writeCheckStep,
   writeMayTerminate,
-} from "../../typed/compiler/invariants.js";
-import { defineDiffers } from "../../typed/compiler/steps/branches.js";
-import { predicateMask } from "../../typed/compiler/steps/footprint-masks.js";
-import type { Callee } from "../../wasm/function-builder.js";
+} from "../../speed/compiler/invariants.js";
+import { defineDiffers } from "../../speed/compiler/steps/branches.js";
+import { predicateMask } from "../../speed/compiler/steps/footprint-masks.js";
+import type { Callee } from "../../speed/wasm/function-builder.js";
 import type { LoweredCode } from "./code.js";
 import { writeExpand, writeExpandInstance } from "./expand.js";
 import { allProbes, withStateProbes, withStepProbes } from "./probes.js";

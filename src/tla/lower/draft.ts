@@ -1,5 +1,5 @@
-import { present } from "../../base/present.js";
-import { TOO_LARGE, Unsupported } from "../../engine/abi/unsupported.js";
+import { present } from "../../core/base/present.js";
+import { TOO_LARGE, Unsupported } from "../../core/contracts/language/unsupported.js";
 import { blockOf } from "./actions/statements.js";
 import type { UnrolledSpec } from "./actions/unrolled.js";
 import { Writer } from "./terms/index.js";

@@ -1,12 +1,12 @@
-import { present } from "../../base/present.js";
-import type { EmitTarget } from "../../engine/abi/abi.js";
-import { originCells } from "../../engine/branch-origin.js";
-import { FunctionContext } from "../../typed/compiler/context/function-context.js";
-import { ModuleContext } from "../../typed/compiler/context/module-context.js";
-import { writeAlternative } from "../../typed/compiler/steps/branches.js";
-import { evaluateEnabled } from "../../typed/compiler/steps/enabled.js";
-import { unpackSource } from "../../typed/compiler/steps/pack-states.js";
-import type { Callee } from "../../wasm/function-builder.js";
+import { present } from "../../core/base/present.js";
+import { originCells } from "../../core/contracts/branch-origin.js";
+import type { EmitTarget } from "../../speed/abi/abi.js";
+import { FunctionContext } from "../../speed/compiler/context/function-context.js";
+import { ModuleContext } from "../../speed/compiler/context/module-context.js";
+import { writeAlternative } from "../../speed/compiler/steps/branches.js";
+import { evaluateEnabled } from "../../speed/compiler/steps/enabled.js";
+import { unpackSource } from "../../speed/compiler/steps/pack-states.js";
+import type { Callee } from "../../speed/wasm/function-builder.js";
 import type { LoweredCode, TypedSpec } from "./code.js";
 import { SKIP, write } from "./interned/runtime/words.js";
 

@@ -1,10 +1,10 @@
-import { OutOfWork, spendUnit, withinUnits } from "../../base/meter.js";
-import { present } from "../../base/present.js";
-import { isForced, isSwitchedOff } from "../../base/shortcuts.js";
-import { unlessThrown } from "../../base/unless-thrown.js";
-import { Unsupported } from "../../engine/abi/unsupported.js";
-import { mix } from "../../engine/draws.js";
-import { EvaluationFault } from "../../engine/transition-system.js";
+import { OutOfWork, spendUnit, withinUnits } from "../../core/base/meter.js";
+import { present } from "../../core/base/present.js";
+import { isForced, isSwitchedOff } from "../../core/base/shortcuts.js";
+import { unlessThrown } from "../../core/base/unless-thrown.js";
+import { mix } from "../../core/contracts/draws.js";
+import { Unsupported } from "../../core/contracts/language/unsupported.js";
+import { EvaluationFault } from "../../core/contracts/transition-system.js";
 import { hasKeys } from "../engine/identity.js";
 import type { Machine } from "../engine/machine.js";
 import type { loop } from "../evaluate/binders.js";

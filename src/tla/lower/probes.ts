@@ -1,9 +1,9 @@
-import { TRUE } from "../../engine/abi/abi.js";
-import { masksOf } from "../../engine/arms.js";
-import { FunctionContext } from "../../typed/compiler/context/function-context.js";
-import { type EvaluationContext, type PredicateContext, writeTruth } from "../../typed/compiler/invariants.js";
-import type { Expr } from "../../typed/ir/ir.js";
-import type { Callee, Code } from "../../wasm/function-builder.js";
+import { masksOf } from "../../core/contracts/arms.js";
+import type { Expr } from "../../core/model/ir.js";
+import { TRUE } from "../../speed/abi/abi.js";
+import { FunctionContext } from "../../speed/compiler/context/function-context.js";
+import { type EvaluationContext, type PredicateContext, writeTruth } from "../../speed/compiler/invariants.js";
+import type { Callee, Code } from "../../speed/wasm/function-builder.js";
 
 /* The probes of engine/vacuity/probes.ts in lowered code. They run after the claims. */
 

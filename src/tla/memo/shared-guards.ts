@@ -1,4 +1,4 @@
-import { isSwitchedOff } from "../../base/shortcuts.js";
+import { isSwitchedOff } from "../../core/base/shortcuts.js";
 import type { Value } from "../values/index.js";
 import type { Memo } from "./memo.js";
 import type { Site } from "./site.js";

@@ -1,4 +1,4 @@
-import type { Span } from "../../base/source.js";
+import type { Span } from "../../core/base/source.js";
 import type { BinaryOperator, Expr, UnaryOperator } from "../core.js";
 
 export interface BuiltIn {

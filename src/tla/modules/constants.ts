@@ -1,6 +1,6 @@
-import { asMisreading, didYouMean, type Hint, joinList, suggestionHint, warning } from "../../base/diagnostic.js";
-import type { Span } from "../../base/source.js";
-import { suggest } from "../../base/suggest.js";
+import { asMisreading, didYouMean, type Hint, joinList, suggestionHint, warning } from "../../core/base/diagnostic.js";
+import type { Span } from "../../core/base/source.js";
+import { suggest } from "../../core/base/suggest.js";
 import type { Declaration, Definition, Expr, Parameter } from "../core.js";
 import type * as ast from "../syntax/ast.js";
 import { builtIns } from "./built-ins.js";

@@ -1,4 +1,4 @@
-import type { Span } from "../../base/source.js";
+import type { Span } from "../../core/base/source.js";
 import type { Definition, Expr, Name, Parameter } from "../core.js";
 import type * as ast from "../syntax/ast.js";
 import { builtIns } from "./built-ins.js";

@@ -1,4 +1,4 @@
-import type { Span } from "../../base/source.js";
+import type { Span } from "../../core/base/source.js";
 import type { Definition, Expr, Parameter } from "../core.js";
 import type * as ast from "../syntax/ast.js";
 import { bindAll, type Context, checkFree, definitionOf, invalid, parameterOf, passOn } from "./context.js";

@@ -1,6 +1,6 @@
-import { joinCode } from "../../base/diagnostic.js";
-import { observeMemory } from "../../base/memory-observer.js";
-import type { Span } from "../../base/source.js";
+import { joinCode } from "../../core/base/diagnostic.js";
+import { observeMemory } from "../../core/base/memory-observer.js";
+import type { Span } from "../../core/base/source.js";
 import type { Binder, Expr, Field, Name, Parameter } from "../core.js";
 import type * as ast from "../syntax/ast.js";
 import { builtIns, unsupported } from "./built-ins.js";

@@ -1,5 +1,5 @@
-import { type Origin, Source, type SourceFile } from "../../base/source.js";
-import { normalizePath, relativePath } from "../../base/sources/paths.js";
+import { type Origin, Source, type SourceFile } from "../../core/base/source.js";
+import { normalizePath, relativePath } from "../../core/base/sources/paths.js";
 
 export interface TextFile {
   /** Its name in messages, usually its path. */

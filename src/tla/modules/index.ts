@@ -1,9 +1,9 @@
-import { defaultEntriesOf } from "../../base/default-config.js";
-import { type Diagnostic, inTextOrder } from "../../base/diagnostic.js";
-import { isStackOverflow } from "../../base/limits.js";
-import type { PlusCalUsed } from "../../base/pluscal.js";
-import { present } from "../../base/present.js";
-import { Source } from "../../base/source.js";
+import { defaultEntriesOf } from "../../core/base/default-config.js";
+import { type Diagnostic, inTextOrder } from "../../core/base/diagnostic.js";
+import { isStackOverflow } from "../../core/base/limits.js";
+import type { PlusCalUsed } from "../../core/base/pluscal.js";
+import { present } from "../../core/base/present.js";
+import { Source } from "../../core/base/source.js";
 import type { Declaration, Definition, Expr, Name, Spec, SpecData, SpecInput } from "../core.js";
 import { type Chosen, definedByHand, NO_TRANSLATION } from "../pluscal/algorithm.js";
 import type * as ast from "../syntax/ast.js";

@@ -1,4 +1,4 @@
-import { joinCode, suggestionHint } from "../../base/diagnostic.js";
+import { joinCode, suggestionHint } from "../../core/base/diagnostic.js";
 import type { Declaration, Definition, Expr, Instance, Parameter } from "../core.js";
 import type * as ast from "../syntax/ast.js";
 import { argumentOf, bindAll, type Context, describeEntry, invalid, parameterOf, passOn } from "./context.js";

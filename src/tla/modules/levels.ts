@@ -1,4 +1,4 @@
-import type { Span } from "../../base/source.js";
+import type { Span } from "../../core/base/source.js";
 import type { Binder, Definition, Expr, ExprNode, Instance, Name } from "../core.js";
 import { bindersOf, childrenOf } from "../expressions.js";
 import { insides, spellingOf } from "./built-ins.js";

@@ -1,9 +1,9 @@
-import { withCause } from "../../base/cause.js";
-import { type Diagnostic, error, isError, joinCode, suggestionHint } from "../../base/diagnostic.js";
-import { limits } from "../../base/limits.js";
-import type { PlusCalChoice, PlusCalUsed } from "../../base/pluscal.js";
-import type { Span } from "../../base/source.js";
-import { MAX_FILES } from "../../base/sources/import-graph.js";
+import { withCause } from "../../core/base/cause.js";
+import { type Diagnostic, error, isError, joinCode, suggestionHint } from "../../core/base/diagnostic.js";
+import { limits } from "../../core/base/limits.js";
+import type { PlusCalChoice, PlusCalUsed } from "../../core/base/pluscal.js";
+import type { Span } from "../../core/base/source.js";
+import { MAX_FILES } from "../../core/base/sources/import-graph.js";
 import type { Definition, Expr, Instance, SpecInput } from "../core.js";
 import { isStandardModule, libraryModule } from "../library/index.js";
 import {

@@ -1,6 +1,6 @@
-import { joinCode } from "../../base/diagnostic.js";
-import { present } from "../../base/present.js";
-import { EDITED_OVERRIDE, type Gap } from "../../engine/remarks/gap.js";
+import { joinCode } from "../../core/base/diagnostic.js";
+import { present } from "../../core/base/present.js";
+import { EDITED_OVERRIDE, type Gap } from "../../core/contracts/remarks/gap.js";
 import type { Definition, Expr, ModuleNote, Name, Named, Spec } from "../core.js";
 import { reachedBy } from "../expressions.js";
 import { libraryModule } from "../library/index.js";

@@ -1,6 +1,6 @@
-import { type Diagnostic, type Extra, error, INCOMPLETE_CONFIG, isError, warning } from "../../base/diagnostic.js";
-import { DiagnosticError } from "../../base/diagnostic-error.js";
-import type { Span } from "../../base/source.js";
+import { type Diagnostic, type Extra, error, INCOMPLETE_CONFIG, isError, warning } from "../../core/base/diagnostic.js";
+import { DiagnosticError } from "../../core/base/diagnostic-error.js";
+import type { Span } from "../../core/base/source.js";
 
 export const codes = {
   module: "E0901",

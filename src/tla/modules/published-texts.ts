@@ -1,4 +1,4 @@
-import { checksum } from "../../base/text-checksum.js";
+import { checksum } from "../../core/base/text-checksum.js";
 import type { Definition, Name } from "../core.js";
 import { reachedFrom } from "../expressions.js";
 import type * as ast from "../syntax/ast.js";

@@ -1,4 +1,4 @@
-import { present } from "../../base/present.js";
+import { present } from "../../core/base/present.js";
 import { libraryModule } from "../library/index.js";
 import type * as ast from "../syntax/ast.js";
 import { parseModules } from "../syntax/parse.js";

@@ -1,4 +1,4 @@
-import type { Span } from "../../base/source.js";
+import type { Span } from "../../core/base/source.js";
 import type { Declaration, Definition, Name, Named } from "../core.js";
 import type * as ast from "../syntax/ast.js";
 

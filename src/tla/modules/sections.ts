@@ -1,5 +1,5 @@
-import { type Hint, suggestionHint } from "../../base/diagnostic.js";
-import type { Span } from "../../base/source.js";
+import { type Hint, suggestionHint } from "../../core/base/diagnostic.js";
+import type { Span } from "../../core/base/source.js";
 import type { Declaration, Definition, Named, Spec } from "../core.js";
 import type * as ast from "../syntax/ast.js";
 import { CONFIG_KEYWORDS } from "../syntax/config.js";

@@ -1,4 +1,4 @@
-import { cover, type Span } from "../../base/source.js";
+import { cover, type Span } from "../../core/base/source.js";
 import type { Definition, Expr, Parameter } from "../core.js";
 import { bindersOf, childrenOf, namesBoundBy, setsOf } from "../expressions.js";
 import type * as ast from "../syntax/ast.js";

@@ -1,4 +1,4 @@
-import { correcting, didYouMean, type Extra, type Hint, suggestionHint } from "../../base/diagnostic.js";
+import { correcting, didYouMean, type Extra, type Hint, suggestionHint } from "../../core/base/diagnostic.js";
 import { libraryModule } from "../library/index.js";
 import type * as ast from "../syntax/ast.js";
 import { parseModules } from "../syntax/parse.js";

@@ -1,5 +1,5 @@
-import type { Mutant } from "../../base/mutant.js";
-import type { Span } from "../../base/source.js";
+import type { Mutant } from "../../core/base/mutant.js";
+import type { Span } from "../../core/base/source.js";
 import {
   type Assignment,
   allStatements,

@@ -1,5 +1,5 @@
-import type { Mutant } from "../../base/mutant.js";
-import type { Source, Span } from "../../base/source.js";
+import type { Mutant } from "../../core/base/mutant.js";
+import type { Source, Span } from "../../core/base/source.js";
 import { lineEndOf } from "../pluscal/markers.js";
 import { widthOf } from "../pluscal/translate.js";
 import type { Expression } from "../syntax/ast.js";

@@ -1,5 +1,5 @@
-import type { Mutant } from "../../base/mutant.js";
-import { LINE_END } from "../../base/source.js";
+import type { Mutant } from "../../core/base/mutant.js";
+import { LINE_END } from "../../core/base/source.js";
 import type { Expression, ExpressionOf } from "../syntax/ast.js";
 import { isOperator } from "../syntax/operators.js";
 import type { Edits } from "./edits.js";

@@ -2,9 +2,9 @@
  * The mutants of a TLA+ model: a guard is dropped, a comparison or a bound is shifted, or an update is left out. The
  * resolved model says which definitions to change, and their syntax trees say how.
  */
-import type { Mutant } from "../../base/mutant.js";
-import { isOverlapping, Source } from "../../base/source.js";
-import type { Outline } from "../../engine/outline.js";
+import type { Mutant } from "../../core/base/mutant.js";
+import { isOverlapping, Source } from "../../core/base/source.js";
+import type { Outline } from "../../core/contracts/outline.js";
 import type { Spec, SpecInput } from "../core.js";
 import type { TlaModel } from "../engine/model.js";
 import type { TextFile } from "../modules/index.js";

@@ -1,4 +1,4 @@
-import { closureOf } from "../../base/closure.js";
+import { closureOf } from "../../core/base/closure.js";
 import type { Definition, Expr, Spec } from "../core.js";
 import { bodyOf, childrenOf, reachedFrom } from "../evaluate/index.js";
 import { isAboutNextState, nativeNameOf, partsOf } from "../expressions.js";

@@ -1,5 +1,5 @@
-import type { Datum } from "../../engine/datum.js";
-import type { Outline } from "../../engine/outline.js";
+import type { Datum } from "../../core/contracts/datum.js";
+import type { Outline } from "../../core/contracts/outline.js";
 import type { TlaModel } from "../engine/model.js";
 import type { State } from "../engine/state.js";
 import { TlaSystem } from "../engine/system.js";

@@ -1,5 +1,5 @@
-import type { ArchiveForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
-import type { MemoryViews } from "../../wasm/memory.js";
+import type { ArchiveForm, FlatReader, FlatWriter } from "../../speed/abi/flat-form.js";
+import type { MemoryViews } from "../../speed/wasm/memory.js";
 import type { Heap, Value } from "../values/index.js";
 import { BODY, FUNCTION, HAS_LAZY, HEADER, LENGTH, nodeAt, SET, TAG } from "../values/nodes.js";
 import type { Layout } from "./layout.js";

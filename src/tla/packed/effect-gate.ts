@@ -1,6 +1,6 @@
-import { claimKinds, FAULT } from "../../engine/abi/abi.js";
-import { EFFECT, type HostEvaluator } from "../../engine/abi/hosted.js";
-import { Unsupported } from "../../engine/abi/unsupported.js";
+import { Unsupported } from "../../core/contracts/language/unsupported.js";
+import { claimKinds, FAULT } from "../../speed/abi/abi.js";
+import { EFFECT, type HostEvaluator } from "../../speed/abi/hosted.js";
 import type { Definition, ExprNode } from "../core.js";
 import type { Effects } from "../engine/effects.js";
 import type { Predicate } from "../engine/machine.js";

@@ -1,5 +1,5 @@
-import type { FlatForm, FlatReader, FlatWriter } from "../../engine/abi/flat-form.js";
-import type { MemoryViews } from "../../wasm/memory.js";
+import type { FlatForm, FlatReader, FlatWriter } from "../../speed/abi/flat-form.js";
+import type { MemoryViews } from "../../speed/wasm/memory.js";
 import {
   domainOf,
   elementAt,

@@ -1,6 +1,6 @@
-import { type CompiledStatePredicates, FAULT } from "../../engine/abi/abi.js";
-import type { StepRecorder } from "../../engine/abi/hosted.js";
-import type { Atom } from "../../engine/abi/parts.js";
+import type { Atom } from "../../core/contracts/spec-parts.js";
+import { type CompiledStatePredicates, FAULT } from "../../speed/abi/abi.js";
+import type { StepRecorder } from "../../speed/abi/hosted.js";
 import type { Predicate } from "../engine/machine.js";
 import { type TlaAtom, unusedIfOpen } from "../temporal/atoms.js";
 import { livenessOf } from "../temporal/liveness.js";

@@ -1,10 +1,10 @@
-import type { Span } from "../../base/source.js";
-import { FALSE, FAULT, TRUE } from "../../engine/abi/abi.js";
-import { heap as cells } from "../../engine/abi/heap-layout.js";
-import type { HostEvaluator, HostedInstance, InternedForm } from "../../engine/abi/hosted.js";
-import type { Nodes } from "../../engine/abi/stored-layout.js";
-import { EvaluationFault, type Fault } from "../../engine/transition-system.js";
-import { MemoryViews } from "../../wasm/memory.js";
+import type { Span } from "../../core/base/source.js";
+import { EvaluationFault, type Fault } from "../../core/contracts/transition-system.js";
+import { FALSE, FAULT, TRUE } from "../../speed/abi/abi.js";
+import { heap as cells } from "../../speed/abi/heap-layout.js";
+import type { HostEvaluator, HostedInstance, InternedForm } from "../../speed/abi/hosted.js";
+import type { Nodes } from "../../speed/abi/stored-layout.js";
+import { MemoryViews } from "../../speed/wasm/memory.js";
 import type { Spec, SpecInput } from "../core.js";
 import { machineOf } from "../engine/checked-machine.js";
 import { Identifier, type Identity } from "../engine/identity.js";
@@ -112,7 +112,7 @@ export class Host {
     };
   }
 
-  /** Evaluates a predicate to a truth of engine/abi/abi.ts. */
+  /** Evaluates a predicate to a truth of speed/abi/abi.ts. */
   truth(predicate: Predicate): number {
     try {
       return predicate() ? TRUE : FALSE;

@@ -1,7 +1,7 @@
-import { MIN_KEYED_WORDS, type StateStorage } from "../../engine/abi/abi.js";
-import { NODE_HEADER, WORD_COUNT } from "../../engine/abi/heap-layout.js";
-import { type Nodes, type StoredLayout, Unreadable } from "../../engine/abi/stored-layout.js";
-import { type WordValue, wordReaders } from "../../engine/abi/value-tree.js";
+import { MIN_KEYED_WORDS, type StateStorage } from "../../speed/abi/abi.js";
+import { NODE_HEADER, WORD_COUNT } from "../../speed/abi/heap-layout.js";
+import { type Nodes, type StoredLayout, Unreadable } from "../../speed/abi/stored-layout.js";
+import { type WordValue, wordReaders } from "../../speed/abi/value-tree.js";
 import type { Spec } from "../core.js";
 import { hasKeys } from "../engine/identity.js";
 import type { MachineOptions } from "../engine/machine.js";

@@ -1,4 +1,4 @@
-import { resultOrFault } from "../../engine/transition-system.js";
+import { resultOrFault } from "../../core/contracts/transition-system.js";
 import { asymmetryOf } from "../engine/checked-machine.js";
 import type { Machine, Predicate } from "../engine/machine.js";
 import { livenessOf } from "../temporal/liveness.js";

@@ -1,4 +1,4 @@
-import { COST_ROW_BYTES, costColumns } from "../../engine/abi/abi.js";
+import { COST_ROW_BYTES, costColumns } from "../../speed/abi/abi.js";
 import { profileImages } from "../engine/checked-machine.js";
 import type { BranchVisitor } from "../engine/machine.js";
 import type { Host } from "./host.js";

@@ -1,5 +1,6 @@
-import { present } from "../../base/present.js";
-import type { HostFunctions } from "../../engine/abi/abi.js";
+import { present } from "../../core/base/present.js";
+import { originCells } from "../../core/contracts/branch-origin.js";
+import type { HostFunctions } from "../../speed/abi/abi.js";
 import {
   COST_ROW_BYTES,
   type CompiledModel,
@@ -9,10 +10,9 @@ import {
   FALSE,
   STEP_INVARIANT,
   TRUE,
-} from "../../engine/abi/abi.js";
-import { armsIn, joinArms } from "../../engine/abi/arm-sets.js";
-import { originCells } from "../../engine/branch-origin.js";
-import { checksumOf } from "../../search/storage/checksum.js";
+} from "../../speed/abi/abi.js";
+import { armsIn, joinArms } from "../../speed/abi/arm-sets.js";
+import { checksumOf } from "../../speed/search/storage/checksum.js";
 import { fingerprintOf } from "../engine/fingerprint.js";
 import type { Predicate } from "../engine/machine.js";
 import { probedClaims, stateProbesOf } from "../engine/vacuity/probes.js";
@@ -23,7 +23,7 @@ import { isSampled, memoCheck } from "./memo-check.js";
 import { profiled } from "./profile.js";
 import { type PackedSpec, Stubs } from "./stubs.js";
 
-/* `initial`, `expand`, `checkState` and `mayTerminate` of engine/abi/abi.ts, as hosted code. */
+/* `initial`, `expand`, `checkState` and `mayTerminate` of speed/abi/abi.ts, as hosted code. */
 
 export interface SearchedParts {
   readonly transitions: number;

@@ -1,6 +1,6 @@
-import { present } from "../../base/present.js";
-import type { EmitTarget, EmittedCode } from "../../engine/abi/abi.js";
-import type { Callee } from "../../wasm/function-builder.js";
+import { present } from "../../core/base/present.js";
+import type { EmitTarget, EmittedCode } from "../../speed/abi/abi.js";
+import type { Callee } from "../../speed/wasm/function-builder.js";
 import type { SpecInput } from "../core.js";
 import type { Machine, MachineOptions } from "../engine/machine.js";
 import type { EffectPlan } from "../engine/run-time-effects.js";
@@ -35,7 +35,7 @@ export interface ProgramData {
 /** The origin of the code that this thread has written. */
 export const written = new WeakMap<ProgramData, PackedSpec>();
 
-/** Writes the functions of hosted code (engine/abi/hosted.ts), and lays out its memory. */
+/** Writes the functions of hosted code (speed/abi/hosted.ts), and lays out its memory. */
 export class Stubs {
   readonly #target: EmitTarget;
   readonly #packed: PackedSpec;

@@ -1,5 +1,5 @@
 /* Writes the action of a label. */
-import type { Span } from "../../base/source.js";
+import type { Span } from "../../core/base/source.js";
 import type { OldValues } from "./old-values.js";
 import { enclosed } from "./parentheses.js";
 import { type Assignment, allStatements, type Formula, type Program, type Statement } from "./tree.js";

@@ -1,7 +1,7 @@
 /* Decides whether a module with a PlusCal algorithm is checked with its own translation, or with a new one. */
-import { type Diagnostic, error, isError, warning } from "../../base/diagnostic.js";
-import type { OldValueNote, PlusCalChoice, TranslationState } from "../../base/pluscal.js";
-import type { Origin, Span } from "../../base/source.js";
+import { type Diagnostic, error, isError, warning } from "../../core/base/diagnostic.js";
+import type { OldValueNote, PlusCalChoice, TranslationState } from "../../core/base/pluscal.js";
+import type { Origin, Span } from "../../core/base/source.js";
 import { areSame, moveOrigins, type Parts, partsOf } from "./comparison.js";
 import { type Doubt, Evidence, isBroken } from "./doubt.js";
 import { formatFlags, type Retranslated, retranslate } from "./flags.js";

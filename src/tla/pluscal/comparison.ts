@@ -3,8 +3,8 @@
  * count, but the alignment of bullets does. Versions of `pcal.trans` differ in the order of the variables, in `x' = x`
  * for `UNCHANGED x`, and in whether `Terminating` has a name. These do not count, nor do the lines of assertions.
  */
-import { leastEnough } from "../../base/bounds.js";
-import { cover, type Origin, type Span } from "../../base/source.js";
+import { leastEnough } from "../../core/base/bounds.js";
+import { cover, type Origin, type Span } from "../../core/base/source.js";
 import type { Expression, Unit } from "../syntax/ast.js";
 import { type Token, tokenize } from "../syntax/lexer.js";
 import { parseModules } from "../syntax/parse.js";

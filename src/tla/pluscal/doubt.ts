@@ -2,8 +2,8 @@
  * If a model has errors only with a new translation, either its algorithm has changed, or it needs edits of the old
  * translation. Checksums can decide that. Without them, the names in the two translations are the evidence.
  */
-import type { Diagnostic } from "../../base/diagnostic.js";
-import type { Span } from "../../base/source.js";
+import type { Diagnostic } from "../../core/base/diagnostic.js";
+import type { Span } from "../../core/base/source.js";
 import { DEFAULT_VALUE, partsOf, replacesDefaultValue } from "./comparison.js";
 import { findSecondAlgorithm, isEdited, type Markers, storedChecksum } from "./markers.js";
 import type { Translation } from "./translate.js";

@@ -7,8 +7,8 @@ import {
   type Note,
   suggestionHint,
   warning,
-} from "../../base/diagnostic.js";
-import type { Span } from "../../base/source.js";
+} from "../../core/base/diagnostic.js";
+import type { Span } from "../../core/base/source.js";
 import { type Named, type Statement, Unreadable } from "./tree.js";
 
 export function refuse(diagnostic: Diagnostic): never {

@@ -2,7 +2,7 @@
  * The translator turns the jump at the end of each step into assignments to `pc` and `stack`. It copies the statements
  * that follow a label or start a loop, but changes the blocks of `if`, `either` and `with` in place.
  */
-import type { Span } from "../../base/source.js";
+import type { Span } from "../../core/base/source.js";
 import { placeOf } from "./errors.js";
 import { formulaOf, substitute } from "./formulas.js";
 import {

@@ -1,6 +1,6 @@
 /* The labels of an algorithm under the names that its translation has, and the text that a step from each runs. */
-import type { Span } from "../../base/source.js";
-import { unlessThrown } from "../../base/unless-thrown.js";
+import type { Span } from "../../core/base/source.js";
+import { unlessThrown } from "../../core/base/unless-thrown.js";
 import { renameClashes } from "./names.js";
 import { readProgram } from "./read.js";
 import {

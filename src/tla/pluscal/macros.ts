@@ -1,6 +1,6 @@
 /* The macros of an algorithm, and their expansion. */
-import type { Note } from "../../base/diagnostic.js";
-import type { Span } from "../../base/source.js";
+import type { Note } from "../../core/base/diagnostic.js";
+import type { Span } from "../../core/base/source.js";
 import { declaredTwice, refuse, tooLarge, unassignableArgument, unknownName, wrongArgumentCount } from "./errors.js";
 import { concatenate, freeWords, substituteWords } from "./formulas.js";
 import { duplicates } from "./rules.js";

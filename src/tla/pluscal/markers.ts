@@ -1,5 +1,5 @@
 /* The place of a translation in its file, between `BEGIN TRANSLATION` and `END TRANSLATION`. */
-import type { Span } from "../../base/source.js";
+import type { Span } from "../../core/base/source.js";
 import { endOfComment } from "../syntax/lexer.js";
 import { checksum } from "./checksum.js";
 import type { Translation } from "./translate.js";

@@ -1,7 +1,7 @@
 /* A statement reads the values that its step has assigned, but a definition reads those from before the step. */
 
-import type { OldValueNote } from "../../base/pluscal.js";
-import { isInside, type Span } from "../../base/source.js";
+import type { OldValueNote } from "../../core/base/pluscal.js";
+import { isInside, type Span } from "../../core/base/source.js";
 import { parseModules } from "../syntax/parse.js";
 import { freeWords, textOf } from "./formulas.js";
 import type { Formula, Program, Word } from "./tree.js";

@@ -1,5 +1,5 @@
 /* The options of the translator. */
-import type { Diagnostic } from "../../base/diagnostic.js";
+import type { Diagnostic } from "../../core/base/diagnostic.js";
 import { ignoredOptions } from "./errors.js";
 
 export interface PlusCalOptions {

@@ -1,6 +1,6 @@
 /* From the text of a module to the checked tree of its algorithm. */
-import { type Diagnostic, inTextOrder } from "../../base/diagnostic.js";
-import type { Span } from "../../base/source.js";
+import { type Diagnostic, inTextOrder } from "../../core/base/diagnostic.js";
+import type { Span } from "../../core/base/source.js";
 import { ignoredCode, missingLabel, placeOf, refuse, syntaxError, tooLarge } from "./errors.js";
 import { RELATIONS } from "./forms.js";
 import { findMissingLabels } from "./missing-labels.js";

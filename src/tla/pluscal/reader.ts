@@ -1,6 +1,6 @@
 /* Reads an algorithm in either syntax, and expands its macros. It stops at the first error. */
-import { correcting, type Note } from "../../base/diagnostic.js";
-import type { Span } from "../../base/source.js";
+import { correcting, type Note } from "../../core/base/diagnostic.js";
+import type { Span } from "../../core/base/source.js";
 import { bindBody } from "./binders.js";
 import { assignedBoundName, misplaced, placeOf, refuse, syntaxError, tooLarge } from "./errors.js";
 import { AFTER_SEQUENCE, AFTER_VARIABLES, type Construct, FORMS, RELATIONS, SEPARATING, STATEMENTS } from "./forms.js";

@@ -1,5 +1,5 @@
 /* The texts that `everystep pcal` writes. */
-import { type Diagnostic, error } from "../../base/diagnostic.js";
+import { type Diagnostic, error } from "../../core/base/diagnostic.js";
 import { ignoredAlgorithm, missingEnd, renamedNames, showsFairnessFlag } from "./algorithm.js";
 import { flagsToRecord } from "./flags.js";
 import { findMarkers, isEdited, lineEndOf, withTranslation } from "./markers.js";

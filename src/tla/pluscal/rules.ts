@@ -1,6 +1,6 @@
 /* The rules for names, jumps and assignments, on a tree that has all its labels. */
-import type { Diagnostic } from "../../base/diagnostic.js";
-import type { Span } from "../../base/source.js";
+import type { Diagnostic } from "../../core/base/diagnostic.js";
+import type { Span } from "../../core/base/source.js";
 import { localsOf } from "./declarations.js";
 import { assignedTwice, declaredTwice, misplaced, placeOf, unknownName, wrongArgumentCount } from "./errors.js";
 import { findReentrant } from "./jumps.js";

@@ -1,7 +1,7 @@
 /* Translates the PlusCal algorithm of a module to TLA+. */
-import type { Diagnostic, Note } from "../../base/diagnostic.js";
-import type { OldValueNote } from "../../base/pluscal.js";
-import type { Origin, Span } from "../../base/source.js";
+import type { Diagnostic, Note } from "../../core/base/diagnostic.js";
+import type { OldValueNote } from "../../core/base/pluscal.js";
+import type { Origin, Span } from "../../core/base/source.js";
 import { renameShadowing } from "./binders.js";
 import { checksum } from "./checksum.js";
 import { writeDefinitions } from "./definitions.js";

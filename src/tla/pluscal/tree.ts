@@ -3,8 +3,8 @@
  * The translator prints that tree after it has changed it, so the files of this folder repeat those changes: macros
  * are expanded, labels added, clashing names renamed, and jumps in nested statements turned into assignments.
  */
-import type { Diagnostic, Note } from "../../base/diagnostic.js";
-import type { Span } from "../../base/source.js";
+import type { Diagnostic, Note } from "../../core/base/diagnostic.js";
+import type { Span } from "../../core/base/source.js";
 
 /** Refuses an algorithm. Without diagnostics, it exceeds a limit of size. */
 export class Unreadable extends Error {

@@ -1,7 +1,7 @@
 /* The tokens of an algorithm. */
 
-import { correcting, type Hint } from "../../base/diagnostic.js";
-import type { Span } from "../../base/source.js";
+import { correcting, type Hint } from "../../core/base/diagnostic.js";
+import type { Span } from "../../core/base/source.js";
 import { endOfComment } from "../syntax/lexer.js";
 import { SPELLINGS } from "../syntax/operators.js";
 import { bindFormula } from "./binders.js";

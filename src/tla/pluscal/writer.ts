@@ -1,5 +1,5 @@
 /* The text of a translation, with the places in the algorithm that its parts stand for. */
-import type { Origin, Span } from "../../base/source.js";
+import type { Origin, Span } from "../../core/base/source.js";
 import { anchored, freeWords } from "./formulas.js";
 import { type Formula, Unreadable, type Word } from "./tree.js";
 

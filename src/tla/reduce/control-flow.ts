@@ -2,7 +2,7 @@
  * Recovers the labels and jumps of an algorithm from its translation. It reads only the resolved formulas, and so
  * assumes nothing about the translator, about edits, or about definitions that the configuration replaces.
  */
-import { present } from "../../base/present.js";
+import { present } from "../../core/base/present.js";
 import type { Declaration, Definition, Expr, Parameter, Spec } from "../core.js";
 import { bodyOf, isSameTree, isTemporal, reachedFrom } from "../evaluate/index.js";
 import { type Branch, type BranchTree, branchesOf, branchTreeOf, variablesSetBy } from "./branch-tree.js";

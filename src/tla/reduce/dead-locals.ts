@@ -5,7 +5,7 @@
  * A variable is a local if only the labelled actions of one process use it, and only their own part of it. All actions
  * form one graph of labels, since procedures, and processes with the same identifier, move the same entry of `pc`.
  */
-import { present } from "../../base/present.js";
+import { present } from "../../core/base/present.js";
 import type { Declaration, Expr, Spec } from "../core.js";
 import { bodyOf, childrenOf, isSameTree, reachedFrom } from "../evaluate/index.js";
 import { type ControlFlow, initialValuesOf, type Jump, type LabelledAction } from "./control-flow.js";

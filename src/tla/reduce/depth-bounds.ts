@@ -1,5 +1,5 @@
-import { unlessThrown } from "../../base/unless-thrown.js";
-import { EvaluationFault } from "../../engine/transition-system.js";
+import { unlessThrown } from "../../core/base/unless-thrown.js";
+import { EvaluationFault } from "../../core/contracts/transition-system.js";
 import type { Expr, Spec } from "../core.js";
 import { Evaluator } from "../evaluate/index.js";
 import { withChanges } from "../modules/index.js";

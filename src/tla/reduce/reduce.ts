@@ -1,5 +1,5 @@
-import { present } from "../../base/present.js";
-import { isSwitchedOff } from "../../base/shortcuts.js";
+import { present } from "../../core/base/present.js";
+import { isSwitchedOff } from "../../core/base/shortcuts.js";
 import { checkAssumptions } from "../engine/conditions.js";
 import { effectsInSearch, isPrint } from "../engine/findings.js";
 import { Machine, type MachineOptions } from "../engine/machine.js";

@@ -5,8 +5,8 @@
  * whether its disjunctions are branches.
  */
 
-import { present } from "../../base/present.js";
-import type { Span } from "../../base/source.js";
+import { present } from "../../core/base/present.js";
+import type { Span } from "../../core/base/source.js";
 import { buildersAt } from "../builders.js";
 import type { Declaration, Expr, Name, Parameter, Spec, SpecInput } from "../core.js";
 import type { MachineOptions } from "../engine/machine.js";

@@ -1,7 +1,7 @@
-import { leastEnough } from "../../base/bounds.js";
-import { unlessThrown } from "../../base/unless-thrown.js";
-import type { TimeBound } from "../../engine/outline.js";
-import { EvaluationFault } from "../../engine/transition-system.js";
+import { leastEnough } from "../../core/base/bounds.js";
+import { unlessThrown } from "../../core/base/unless-thrown.js";
+import type { TimeBound } from "../../core/contracts/outline.js";
+import { EvaluationFault } from "../../core/contracts/transition-system.js";
 import type { Expr, Named, Spec } from "../core.js";
 import { lateAccess } from "../engine/data.js";
 import { Machine } from "../engine/machine.js";

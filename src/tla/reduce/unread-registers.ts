@@ -1,4 +1,4 @@
-import { isSwitchedOff } from "../../base/shortcuts.js";
+import { isSwitchedOff } from "../../core/base/shortcuts.js";
 import type { Definition, Expr, Named, Spec } from "../core.js";
 import { type Call, callsIn, type Key, keyFinder } from "../engine/registers/keys.js";
 import { aroundSearch, bodyOf, reachedFrom, searchedIn, UNREAD_WRITE } from "../evaluate/index.js";

@@ -1,5 +1,5 @@
 /* The declarations of a PlusCal algorithm, by its tokens. Its tree has no macros, and a broken one has no tree. */
-import { cover, type Span } from "../../base/source.js";
+import { cover, type Span } from "../../core/base/source.js";
 import { nameOf } from "../syntax/cursor.js";
 import type { Token } from "../syntax/lexer.js";
 import { Scanner, scanUnits } from "./bound-names.js";

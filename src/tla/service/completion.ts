@@ -1,6 +1,6 @@
 import type { CompletionItemKind } from "vscode-languageserver-types";
-import { rangeOf } from "../../base/editor/positions.js";
-import type { CompletionItem } from "../../base/editor/protocol.js";
+import { rangeOf } from "../../core/base/editor/positions.js";
+import type { CompletionItem } from "../../core/base/editor/protocol.js";
 import { libraryNames } from "../library/index.js";
 import { CONFIG_KEYWORDS } from "../syntax/config.js";
 import { endOfComment } from "../syntax/lexer.js";

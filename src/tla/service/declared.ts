@@ -1,4 +1,4 @@
-import type { Span } from "../../base/source.js";
+import type { Span } from "../../core/base/source.js";
 import type { Name } from "../syntax/ast.js";
 
 /** The `SymbolKind` and the `CompletionItemKind` of each kind of declaration. */

@@ -1,8 +1,8 @@
 /* The errors of syntax, names and levels, as a check reports them. Nothing is evaluated. */
-import { type Diagnostic, isError } from "../../base/diagnostic.js";
-import { offsetAt, rangeOf } from "../../base/editor/positions.js";
-import type { EditorDiagnostic, Location } from "../../base/editor/protocol.js";
-import { Source, type Span } from "../../base/source.js";
+import { type Diagnostic, isError } from "../../core/base/diagnostic.js";
+import { offsetAt, rangeOf } from "../../core/base/editor/positions.js";
+import type { EditorDiagnostic, Location } from "../../core/base/editor/protocol.js";
+import { Source, type Span } from "../../core/base/source.js";
 import { guarded, loadSpec } from "../modules/index.js";
 import { Levels } from "../modules/levels.js";
 import { Loader, type ModuleFinder } from "../modules/loader.js";

@@ -1,6 +1,6 @@
-import { rangeOf } from "../../base/editor/positions.js";
-import type { DocumentSymbol } from "../../base/editor/protocol.js";
-import { hasOffset, isInside, Source, type Span } from "../../base/source.js";
+import { rangeOf } from "../../core/base/editor/positions.js";
+import type { DocumentSymbol } from "../../core/base/editor/protocol.js";
+import { hasOffset, isInside, Source, type Span } from "../../core/base/source.js";
 import { findMarkers } from "../pluscal/markers.js";
 import type { Module, Name } from "../syntax/ast.js";
 import { nameOf } from "../syntax/cursor.js";

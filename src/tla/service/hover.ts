@@ -1,4 +1,4 @@
-import { LINE_END } from "../../base/source.js";
+import { LINE_END } from "../../core/base/source.js";
 import type { Found } from "./names.js";
 import { countBefore } from "./tokens.js";
 

@@ -1,4 +1,4 @@
-import { hasOffset } from "../../base/source.js";
+import { hasOffset } from "../../core/base/source.js";
 import { nameOf } from "../syntax/cursor.js";
 import type { Token } from "../syntax/lexer.js";
 import type { Declared } from "./declared.js";

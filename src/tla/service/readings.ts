@@ -2,7 +2,7 @@
  * A check compares the translation of PlusCal in a file with up to five new ones, which is too slow for each key. So
  * the service hides either the translation or the algorithm from the resolver. All offsets stay.
  */
-import type { Span } from "../../base/source.js";
+import type { Span } from "../../core/base/source.js";
 import { findMarkers, isEdited } from "../pluscal/markers.js";
 
 export interface Readings {

@@ -2,7 +2,7 @@
  * The language service for `.tla` and `.cfg`. Errors come from the resolver, which needs a text without syntax errors.
  * All other answers come from an index of each file, which also covers proofs, macros and broken units.
  */
-import { offsetAt, rangeOf, spanOf } from "../../base/editor/positions.js";
+import { offsetAt, rangeOf, spanOf } from "../../core/base/editor/positions.js";
 import type {
   CompletionItem,
   ContentChange,
@@ -13,8 +13,8 @@ import type {
   TextPosition,
   TextRange,
   WorkspaceSymbol,
-} from "../../base/editor/protocol.js";
-import { flattenSymbols, matcherOf } from "../../base/editor/symbol-search.js";
+} from "../../core/base/editor/protocol.js";
+import { flattenSymbols, matcherOf } from "../../core/base/editor/symbol-search.js";
 import type { Token } from "../syntax/lexer.js";
 import { completionAt } from "./completion.js";
 import { Diagnosis } from "./diagnostics.js";

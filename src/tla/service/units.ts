@@ -1,5 +1,5 @@
 /* Parses units that may have errors. If the whole fails, each unit is parsed alone, and a broken one keeps its head. */
-import { cover } from "../../base/source.js";
+import { cover } from "../../core/base/source.js";
 import type { Module, Unit } from "../syntax/ast.js";
 import { Cursor, nameOf } from "../syntax/cursor.js";
 import { attempt, Refusal } from "../syntax/errors.js";

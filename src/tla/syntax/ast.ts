@@ -2,8 +2,8 @@
  * The trees of TLA+ modules and of configurations. They are plain data. Spans are offsets in the file table.
  * Parentheses leave no node. Proofs, USE and HIDE leave none either. No tree is higher than `limits.levels`.
  */
-import type { Diagnostic } from "../../base/diagnostic.js";
-import type { Span } from "../../base/source.js";
+import type { Diagnostic } from "../../core/base/diagnostic.js";
+import type { Span } from "../../core/base/source.js";
 
 /**
  * An identifier, or an operator by its canonical name:

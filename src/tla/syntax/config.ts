@@ -1,6 +1,6 @@
 /* The configuration of a model: a `.cfg` file, or a CONFIG block in a `.tla` file. It has the tokens of TLA+. */
-import { type Diagnostic, didYouMean, warning } from "../../base/diagnostic.js";
-import { suggest } from "../../base/suggest.js";
+import { type Diagnostic, didYouMean, warning } from "../../core/base/diagnostic.js";
+import { suggest } from "../../core/base/suggest.js";
 import type { Config, ConfigConstant, ConfigValue, Name, ParsedConfig } from "./ast.js";
 import { Cursor, isWord, nameOf } from "./cursor.js";
 import { attempt, checkSize, configError, Refusal } from "./errors.js";

@@ -1,7 +1,7 @@
-import type { Diagnostic } from "../../base/diagnostic.js";
-import { limits } from "../../base/limits.js";
-import { observeMemory } from "../../base/memory-observer.js";
-import type { Span } from "../../base/source.js";
+import type { Diagnostic } from "../../core/base/diagnostic.js";
+import { limits } from "../../core/base/limits.js";
+import { observeMemory } from "../../core/base/memory-observer.js";
+import type { Span } from "../../core/base/source.js";
 import type { Name } from "./ast.js";
 import { tooDeep } from "./errors.js";
 import type { Token } from "./lexer.js";

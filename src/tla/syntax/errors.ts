@@ -1,7 +1,7 @@
-import { type Extra, error } from "../../base/diagnostic.js";
-import { DiagnosticError } from "../../base/diagnostic-error.js";
-import { limits } from "../../base/limits.js";
-import { NOT_UTF8, type Span } from "../../base/source.js";
+import { type Extra, error } from "../../core/base/diagnostic.js";
+import { DiagnosticError } from "../../core/base/diagnostic-error.js";
+import { limits } from "../../core/base/limits.js";
+import { NOT_UTF8, type Span } from "../../core/base/source.js";
 
 /** Ends parsing at the first error. Only `attempt` catches it. */
 export class Refusal extends DiagnosticError {}

@@ -2,8 +2,8 @@
  * A Pratt parser (Pratt, "Top down operator precedence", 1973) in which each operator has a range of precedence.
  * Two operators whose ranges overlap need parentheses, unless they are the same and associative.
  */
-import { correcting, type Diagnostic } from "../../base/diagnostic.js";
-import { present } from "../../base/present.js";
+import { correcting, type Diagnostic } from "../../core/base/diagnostic.js";
+import { present } from "../../core/base/present.js";
 import type { Arm, Bound, Expression, Name, Selector } from "./ast.js";
 import { parseBraces, parseBrackets, parseKey, parseTuple } from "./brackets.js";
 import { type Cursor, nameOf } from "./cursor.js";

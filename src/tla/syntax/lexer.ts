@@ -1,8 +1,8 @@
-import { correcting, type Diagnostic, type Hint } from "../../base/diagnostic.js";
-import { observeMemory } from "../../base/memory-observer.js";
-import { findSwallowedLine, SOFT_BREAK } from "../../base/soft-breaks.js";
-import { type Span, UNDECODABLE } from "../../base/source.js";
-import { formatCodePoint } from "../../base/suggest.js";
+import { correcting, type Diagnostic, type Hint } from "../../core/base/diagnostic.js";
+import { observeMemory } from "../../core/base/memory-observer.js";
+import { findSwallowedLine, SOFT_BREAK } from "../../core/base/soft-breaks.js";
+import { type Span, UNDECODABLE } from "../../core/base/source.js";
+import { formatCodePoint } from "../../core/base/suggest.js";
 import { type Refusal, syntaxError, undecodableString } from "./errors.js";
 import { SPELLINGS } from "./operators.js";
 

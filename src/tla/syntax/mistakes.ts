@@ -1,9 +1,9 @@
 /* Messages for a token that the grammar does not allow, with a hint for each typical mistake. */
 
-import type { Correction } from "../../base/correction.js";
-import { correcting, type Diagnostic, didYouMean, type Hint, type Note, warning } from "../../base/diagnostic.js";
-import type { Span } from "../../base/source.js";
-import { suggest } from "../../base/suggest.js";
+import type { Correction } from "../../core/base/correction.js";
+import { correcting, type Diagnostic, didYouMean, type Hint, type Note, warning } from "../../core/base/diagnostic.js";
+import type { Span } from "../../core/base/source.js";
+import { suggest } from "../../core/base/suggest.js";
 import type { Cursor } from "./cursor.js";
 import { precedenceError, type Refusal, syntaxError } from "./errors.js";
 import type { Token } from "./lexer.js";

@@ -1,4 +1,4 @@
-import type { Diagnostic } from "../../base/diagnostic.js";
+import type { Diagnostic } from "../../core/base/diagnostic.js";
 import type { Interned, Module, ParsedExpression, ParsedModules, UnparsedModule } from "./ast.js";
 import { Cursor } from "./cursor.js";
 import { attempt, checkSize, Refusal, syntaxError } from "./errors.js";

@@ -1,4 +1,4 @@
-import { isSwitchedOff } from "../../base/shortcuts.js";
+import { isSwitchedOff } from "../../core/base/shortcuts.js";
 import type { Machine } from "../engine/machine.js";
 import { originsOf } from "../engine/origins.js";
 import { unfolded } from "../engine/terms.js";

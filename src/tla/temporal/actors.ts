@@ -1,4 +1,4 @@
-import { EvaluationFault } from "../../engine/transition-system.js";
+import { EvaluationFault } from "../../core/contracts/transition-system.js";
 import type { Machine, Predicate } from "../engine/machine.js";
 import { haveSameValues } from "../engine/state.js";
 import type { Atoms } from "./atoms.js";

@@ -1,4 +1,4 @@
-import { present } from "../../base/present.js";
+import { present } from "../../core/base/present.js";
 import type { Expr } from "../core.js";
 import type { Machine, Predicate } from "../engine/machine.js";
 import type { Term } from "../evaluate/index.js";

@@ -1,5 +1,5 @@
-import { type Diagnostic, error } from "../../base/diagnostic.js";
-import type { Span } from "../../base/source.js";
+import { type Diagnostic, error } from "../../core/base/diagnostic.js";
+import type { Span } from "../../core/base/source.js";
 
 export function bareAction(span: Span, isBox: boolean | undefined): Diagnostic {
   const message =

@@ -1,4 +1,4 @@
-import type { AssumedFairness } from "../../engine/assumed.js";
+import type { AssumedFairness } from "../../core/contracts/assumed.js";
 import { valueIn } from "../engine/explain/parts.js";
 import { isGenerated, oneLine } from "../engine/explain/text.js";
 import { type Conjunct, calledDefinition, isConstant } from "../engine/terms.js";

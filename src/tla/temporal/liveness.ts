@@ -1,5 +1,5 @@
-import type { Formulas } from "../../engine/ltl.js";
-import type { Antecedent, Assumption, Conjunct } from "../../engine/temporal.js";
+import type { Formulas } from "../../core/contracts/ltl.js";
+import type { Antecedent, Assumption, Conjunct } from "../../core/contracts/temporal.js";
 import { namedValues, parametersOf } from "../engine/explain/parts.js";
 import type { Machine } from "../engine/machine.js";
 import type { Conjunct as Part } from "../engine/terms.js";

@@ -1,11 +1,11 @@
-import { present } from "../../base/present.js";
+import { present } from "../../core/base/present.js";
 import {
   EvaluationFault,
   type Fault,
   resultOrFault,
   type StepVisitor,
   type Truth,
-} from "../../engine/transition-system.js";
+} from "../../core/contracts/transition-system.js";
 import { oneLine } from "../engine/explain/text.js";
 import type { Machine, Predicate } from "../engine/machine.js";
 import { mayDisagreeWithNext, type OriginTest, originsOf } from "../engine/origins.js";

@@ -1,6 +1,6 @@
-import { present } from "../../base/present.js";
-import type { Assumptions, Fairness, Property, TemporalSemantics } from "../../engine/temporal.js";
-import { resultOrFault, type TransitionSystem, type Truth } from "../../engine/transition-system.js";
+import { present } from "../../core/base/present.js";
+import type { Assumptions, Fairness, Property, TemporalSemantics } from "../../core/contracts/temporal.js";
+import { resultOrFault, type TransitionSystem, type Truth } from "../../core/contracts/transition-system.js";
 import { explainClaim } from "../engine/engine.js";
 import { decidingParts } from "../engine/explain/predicate.js";
 import { oneLine, terminationText } from "../engine/explain/text.js";

@@ -1,6 +1,6 @@
-import { isStackOverflow } from "../../base/limits.js";
-import { isSwitchedOff } from "../../base/shortcuts.js";
-import { EvaluationFault } from "../../engine/transition-system.js";
+import { isStackOverflow } from "../../core/base/limits.js";
+import { isSwitchedOff } from "../../core/base/shortcuts.js";
+import { EvaluationFault } from "../../core/contracts/transition-system.js";
 import type { Expr, ExprNode } from "../core.js";
 import type { BranchVisitor, Machine } from "../engine/machine.js";
 import { unfolded } from "../engine/terms.js";

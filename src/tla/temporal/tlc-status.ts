@@ -1,5 +1,5 @@
-import type { Formula, Formulas } from "../../engine/ltl.js";
-import type { Clause } from "../../engine/temporal.js";
+import type { Formula, Formulas } from "../../core/contracts/ltl.js";
+import type { Clause } from "../../core/contracts/temporal.js";
 import type { Machine } from "../engine/machine.js";
 import { alwaysOperand, constantCases, MAX_DEPTH, unfolded } from "../engine/terms.js";
 import { Level, part, type Term } from "../evaluate/index.js";

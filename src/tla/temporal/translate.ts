@@ -1,7 +1,7 @@
-import { present } from "../../base/present.js";
-import { type Formula, Formulas } from "../../engine/ltl.js";
-import type { Antecedent, Case, Clause } from "../../engine/temporal.js";
-import { catchFault } from "../../engine/transition-system.js";
+import { present } from "../../core/base/present.js";
+import { type Formula, Formulas } from "../../core/contracts/ltl.js";
+import type { Antecedent, Case, Clause } from "../../core/contracts/temporal.js";
+import { catchFault } from "../../core/contracts/transition-system.js";
 import type { Expr, ExprNode } from "../core.js";
 import { namedValues, valueIn } from "../engine/explain/parts.js";
 import { oneLine, terminationText } from "../engine/explain/text.js";
@@ -219,7 +219,7 @@ export class Translator {
     return this.formulas[kind](this.#joined(kind, all.slice(0, half)), this.#joined(kind, all.slice(half)));
   }
 
-  /** The formula has the form that liveness/formula-groups.ts takes for a group. The clause is the definition. */
+  /** The formula has the form that check/liveness/formula-groups.ts takes for a group. The clause is the definition. */
   #fairness(term: Term, { strength, action, subscript, span }: ExprNode<"fairness">): Clause {
     const { formulas } = this;
     const angle = part(term, { kind: "angle", action, subscript, span });

@@ -1,5 +1,5 @@
-import { type Diagnostic, inTextOrder, isError } from "../../base/diagnostic.js";
-import type { Source } from "../../base/source.js";
+import { type Diagnostic, inTextOrder, isError } from "../../core/base/diagnostic.js";
+import type { Source } from "../../core/base/source.js";
 import { guarded, type TextFile } from "../modules/index.js";
 import { Levels } from "../modules/levels.js";
 import { Loader, type ModuleFinder } from "../modules/loader.js";

@@ -1,5 +1,5 @@
-import type { Engine } from "../../engine/engine.js";
-import type { StateList, StepVisitor } from "../../engine/transition-system.js";
+import type { Engine } from "../../core/contracts/engine.js";
+import type { StateList, StepVisitor } from "../../core/contracts/transition-system.js";
 import { lateAccess } from "../engine/data.js";
 import { effectsInSearch } from "../engine/findings.js";
 import { Machine } from "../engine/machine.js";

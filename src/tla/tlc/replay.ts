@@ -1,7 +1,7 @@
-import type { Datum } from "../../engine/datum.js";
-import { notationOf } from "../../engine/notation.js";
-import type { Outline } from "../../engine/outline.js";
-import type { Trace } from "../../engine/result.js";
+import type { Datum } from "../../core/contracts/datum.js";
+import { notationOf } from "../../core/contracts/notation.js";
+import type { Outline } from "../../core/contracts/outline.js";
+import type { Trace } from "../../core/contracts/result.js";
 import type { Named, Spec } from "../core.js";
 import { attempt } from "../engine/explain/parts.js";
 import type { Machine } from "../engine/machine.js";

@@ -1,4 +1,4 @@
-import type { StateList } from "../../engine/transition-system.js";
+import type { StateList } from "../../core/contracts/transition-system.js";
 import type { State } from "../engine/state.js";
 import { UNSET } from "../values/index.js";
 

@@ -1,5 +1,5 @@
-import { causeOf } from "../../base/cause.js";
-import { type Diagnostic, isError } from "../../base/diagnostic.js";
+import { causeOf } from "../../core/base/cause.js";
+import { type Diagnostic, isError } from "../../core/base/diagnostic.js";
 import { tlcStatusOf } from "../modules/index.js";
 import { TLC_STATUS_OF_REFUSALS } from "../temporal/tlc-status.js";
 

@@ -1,5 +1,5 @@
-import { spendUnit } from "../../base/meter.js";
-import type { Datum } from "../../engine/datum.js";
+import { spendUnit } from "../../core/base/meter.js";
+import type { Datum } from "../../core/contracts/datum.js";
 import { isNode } from "./copy.js";
 import { force } from "./enumerate.js";
 import { domainOf, functionFrom, tupleLength, tupleOf, valueAt, valuesOf } from "./functions.js";

@@ -2,7 +2,7 @@
  * TLA+ VALUES AS 32-BIT IDS
  *
  * An odd id is an integer of 31 bits. 2 and 4 are the Booleans. Any other even id is twice the number of a node of the
- * heap (engine/abi/node-store.ts). A node's words are a header and a body:
+ * heap (speed/abi/node-store.ts). A node's words are a header and a body:
  *
  *   integer               the number
  *   string, model value   its rank in the order of tokens, its length, two UTF-16 code units in each further word

@@ -1,5 +1,5 @@
-import { isForced } from "../../base/shortcuts.js";
-import type { NodeWriter } from "../../engine/abi/node-store.js";
+import { isForced } from "../../core/base/shortcuts.js";
+import type { NodeWriter } from "../../speed/abi/node-store.js";
 import { hasParts, internWords, isNode, wordsOf } from "./copy.js";
 import type { Heap } from "./heap.js";
 import { HAS_LAZY, UNSET, type Value } from "./nodes.js";

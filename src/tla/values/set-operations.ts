@@ -1,4 +1,4 @@
-import { withCause } from "../../base/cause.js";
+import { withCause } from "../../core/base/cause.js";
 import { explicit, force, forEachBriefly, isEnumerable, partsOfUnion, requireSet } from "./enumerate.js";
 import { domainOf, valueAt } from "./functions.js";
 import type { Heap } from "./heap.js";

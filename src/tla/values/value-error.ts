@@ -1,4 +1,4 @@
-import type { FaultKind } from "../../engine/transition-system.js";
+import type { FaultKind } from "../../core/contracts/transition-system.js";
 
 /** An error of the spec in an operation on values. The evaluator adds the place. */
 export class ValueError extends Error {

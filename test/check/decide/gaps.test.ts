@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/present.js";
 import { checkClaims } from "../../../src/check/check-claims.js";
 import { CHECKS } from "../../../src/check/decide/checks.js";
 import { type Compiled, decide } from "../../../src/check/decide/decide.js";
 import { checkPlainly } from "../../../src/check/decide/plain-check.js";
 import { recall } from "../../../src/check/decide/recall.js";
 import { takeTurns } from "../../../src/check/decide/turns.js";
-import type { Outline } from "../../../src/engine/outline.js";
+import { present } from "../../../src/core/base/present.js";
+import type { Outline } from "../../../src/core/contracts/outline.js";
+import { compileTla, rewriteModule } from "../../../src/features/assembly/tla/index.js";
 import { compile, simulate } from "../../../src/index.js";
-import { compileTla, rewriteModule } from "../../../src/languages/tla/index.js";
 
 const OPTIONS = { engine: "reference", continue: true } as const;
 

@@ -1,16 +1,16 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/present.js";
 import { decide } from "../../../src/check/decide/decide.js";
 import { SIMULATIONS } from "../../../src/check/decide/simulations.js";
-import { simulateWithHangs } from "../../../src/check/simulation/simulate-hangs.js";
-import { languageOf } from "../../../src/engine/abi/language.js";
-import type { Outline } from "../../../src/engine/outline.js";
+import { present } from "../../../src/core/base/present.js";
+import type { Outline } from "../../../src/core/contracts/outline.js";
+import { simulateWithHangs } from "../../../src/features/assembly/simulate-hangs.js";
+import { compileTla, rewriteModule } from "../../../src/features/assembly/tla/index.js";
 import { check, compile, formatReport, simulate } from "../../../src/index.js";
-import { compileTla, rewriteModule } from "../../../src/languages/tla/index.js";
 import { compileAnyFile } from "../../../src/node/compile-file.js";
 import { checkFile } from "../../../src/node/index.js";
+import { languageOf } from "../../../src/speed/language.js";
 import { temporaryFolder } from "../../support/files.js";
 
 const room = (more: string) => `spec Room

@@ -1,7 +1,7 @@
 import { expect, vi } from "vitest";
-import { check } from "../../../src/agenda/check.js";
 import type { CheckOptions } from "../../../src/check/options.js";
-import type { Outline } from "../../../src/engine/outline.js";
+import type { Outline } from "../../../src/core/contracts/outline.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { comparable } from "../../tla/packed/modules.js";
 
 /** The names that force unrolled and interned code. */

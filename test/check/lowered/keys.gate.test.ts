@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import type { CheckOptions } from "../../../src/check/options.js";
-import type { CompileTlaOptions } from "../../../src/languages/tla/index.js";
+import type { CompileTlaOptions } from "../../../src/features/assembly/tla/index.js";
 import type { Unit } from "../../../src/tla/lower/interned/frame.js";
 import { KEY_WORDS, StateKeys } from "../../../src/tla/lower/interned/keys.js";
 import { inTurn, load, same, store, type Word, when } from "../../../src/tla/lower/interned/runtime/words.js";

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
-import { present } from "../../../src/base/present.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import { checkTemporalClaims } from "../../../src/check/temporal/check-temporal.js";
 import { EarlyRefutation } from "../../../src/check/temporal/early-refutation.js";
-import { inTimeSlices } from "../../../src/engine/time-slices.js";
+import { present } from "../../../src/core/base/present.js";
+import { inTimeSlices } from "../../../src/core/contracts/time-slices.js";
+import { interpret } from "../../../src/core/interpreter/engine.js";
+import { programOf } from "../../../src/core/interpreter/semantics/program.js";
+import type { Model } from "../../../src/core/language/model.js";
 import { type CheckResult, check, compile } from "../../../src/index.js";
-import { interpret } from "../../../src/steps/engine.js";
-import type { Model } from "../../../src/steps/model.js";
-import { compileModel } from "../../../src/typed/compiler/compile.js";
-import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
+import { compileModel } from "../../../src/speed/compiler/compile.js";
 
 /* The fairness of an abstract spec is checked while the search goes on. */
 

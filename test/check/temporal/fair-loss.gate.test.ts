@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { assumedBy } from "../../../src/engine/assumed.js";
+import { assumedBy } from "../../../src/core/contracts/assumed.js";
 import { type CheckOptions, check, compile, format, formatReport } from "../../../src/index.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";

@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
-import { present } from "../../../src/base/present.js";
-import { asLabelStep } from "../../../src/engine/label-step.js";
-import type { IdleActor, Trace } from "../../../src/engine/result.js";
+import { formatFairnessLines } from "../../../src/check/report/loop-fairness.js";
+import { present } from "../../../src/core/base/present.js";
+import { asLabelStep } from "../../../src/core/contracts/label-step.js";
+import type { IdleActor, Trace } from "../../../src/core/contracts/result.js";
+import { plain } from "../../../src/core/report/style.js";
+import { inLanguage } from "../../../src/core/report/values.js";
+import { compileTla } from "../../../src/features/assembly/tla/index.js";
 import { check, compile } from "../../../src/index.js";
-import { compileTla } from "../../../src/languages/tla/index.js";
-import { storyOf } from "../../../src/pictures/space-time/space-time-svg.js";
-import { formatFairnessLines } from "../../../src/report/loop-fairness.js";
-import { plain } from "../../../src/report/style.js";
-import { inLanguage } from "../../../src/report/values.js";
+import { storyOf } from "../../../src/tools/pictures/space-time/space-time-svg.js";
 import { oneOf, seeded } from "../../support/mutations.js";
 
 const config = { name: "M.cfg", text: "SPECIFICATION Spec PROPERTY Live CHECK_DEADLOCK FALSE" };

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { emptiedClaimOf } from "../../../src/engine/finding.js";
-import { subjectOf } from "../../../src/engine/remark.js";
+import { emptiedClaimOf } from "../../../src/core/contracts/finding.js";
+import { subjectOf } from "../../../src/core/contracts/remark.js";
 import { type CheckResult, type ClaimResult, check, compile } from "../../../src/index.js";
 import { readerFor, textOf } from "../../support/models.js";
 import { byGroup } from "../../support/remarks.js";

@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { startSearch } from "../../../src/check/choose-engine.js";
 import { splitOptions } from "../../../src/check/options.js";
 import { checkTemporalClaims } from "../../../src/check/temporal/check-temporal.js";
-import { inTimeSlices } from "../../../src/engine/time-slices.js";
+import { inTimeSlices } from "../../../src/core/contracts/time-slices.js";
+import { interpret } from "../../../src/core/interpreter/engine.js";
 import { check, compile } from "../../../src/index.js";
-import { interpret } from "../../../src/steps/engine.js";
 import { readerFor, textOf } from "../../support/models.js";
 
 const FILE = "specs/bakery_distributed.steps";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { CheckOptions } from "../../../src/check/options.js";
-import { emptiedClaimOf } from "../../../src/engine/finding.js";
+import { emptiedClaimOf } from "../../../src/core/contracts/finding.js";
 import { type CheckResult, check as checkModel, compile } from "../../../src/index.js";
 import { checkWith } from "../../support/check-with.js";
 import { type DrawnModel, engineOf, modelOf } from "../../support/engine.js";

@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { Actors } from "../../../src/typed/interpreter/temporal/fairness.js";
+import { Actors } from "../../../src/core/interpreter/temporal/fairness.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { modelOf } from "../../support/spec.js";
 
 it("a check can be stopped while it applies the conditions of fairness to a large graph", async () => {

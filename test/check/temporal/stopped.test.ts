@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { check } from "../../../src/agenda/check.js";
 import type { InternalOptions } from "../../../src/check/options.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { compile, type Progress } from "../../../src/index.js";
 
 test("a stopped check reports properties that the visited states refute", async () => {

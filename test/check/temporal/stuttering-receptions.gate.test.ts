@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
 import { type CheckOptions, formatReport } from "../../../src/index.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { checkWithBoth, statusesOf } from "../../support/statuses.js";

@@ -1,16 +1,16 @@
 import { expect, onTestFinished, test } from "vitest";
-import { check } from "../../../src/agenda/check.js";
 import type { InternalOptions } from "../../../src/check/options.js";
-import { Deadline } from "../../../src/prove/deadline.js";
-import { Problem } from "../../../src/prove/problem.js";
-import { LassoSearch } from "../../../src/prove/progress/search/lasso-search.js";
-import { prove } from "../../../src/prove/prove.js";
-import { setDefaultSizes } from "../../../src/search/packed/worker/memory-map.js";
-import { AMPLE_SECONDS, testSolver } from "../../prove/support.js";
+import { check } from "../../../src/features/assembly/check.js";
+import { setDefaultSizes } from "../../../src/speed/search/packed/worker/memory-map.js";
+import { Deadline } from "../../../src/tools/prove/deadline.js";
+import { Problem } from "../../../src/tools/prove/problem.js";
+import { LassoSearch } from "../../../src/tools/prove/progress/search/lasso-search.js";
+import { prove } from "../../../src/tools/prove/prove.js";
 import { requireShortcuts } from "../../support/shortcuts.js";
 import { modelOf } from "../../support/spec.js";
 import { checkWithBoth, statusesOf } from "../../support/statuses.js";
 import { ReadyThreads } from "../../support/threads.js";
+import { AMPLE_SECONDS, testSolver } from "../../tools/prove/support.js";
 import { expectFairLoss } from "./fair-loss-compare.js";
 import { LOOK, PUT_BACK, requeue } from "./requeue.js";
 

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
 import type { InternalOptions } from "../../../src/check/options.js";
-import type { Outline } from "../../../src/engine/outline.js";
-import { compileTla } from "../../../src/languages/tla/index.js";
-import { adviseOnSize } from "../../../src/report/advice/large-search.js";
+import { adviseOnSize } from "../../../src/check/report/advice/large-search.js";
+import { present } from "../../../src/core/base/present.js";
+import type { Outline } from "../../../src/core/contracts/outline.js";
+import { check } from "../../../src/features/assembly/check.js";
+import { compileTla } from "../../../src/features/assembly/tla/index.js";
 import { modelOf } from "../../support/spec.js";
 
 /** Also returns the refusals that came before the first state. */

@@ -3,7 +3,7 @@ import { dirname } from "node:path";
 import { Redis } from "ioredis";
 import { afterAll, beforeAll, describe, expect, it, type TestContext } from "vitest";
 import { FolderStore } from "../../../src/cli/cluster/folder-store.js";
-import { createJson } from "../../../src/search/cluster/files.js";
+import { createJson } from "../../../src/features/cluster/files.js";
 import { expectEnded, expectWholeGrid, Site, until } from "./processes.js";
 import { isMissing, type QueueServer, startQueue } from "./servers.js";
 

@@ -190,7 +190,8 @@ describe.skipIf(isMissing("queue"))("a cluster", () => {
     const site = new Site(context, queue.url);
     cpSync(`${root}dist/cli`, site.path("dist/cli"), { recursive: true });
     cpSync(`${root}package.json`, site.path("package.json"));
-    for (const name of ["node", "report"]) cpSync(`${root}dist/${name}`, site.path("dist", name), { recursive: true });
+    for (const name of ["node", "check/report", "core/report"])
+      cpSync(`${root}dist/${name}`, site.path("dist", name), { recursive: true });
     const check = (...flags: string[]) =>
       site.start([process.execPath, "dist/cli/main.js", "check", "grid.steps", "-f", "json", ...flags], {
         NODE_PATH: "",

@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { requireConditionalWrites } from "../../../src/cli/cluster/open-store.js";
 import { readS3Settings } from "../../../src/cli/cluster/s3-settings.js";
 import { S3Store } from "../../../src/cli/cluster/s3-store.js";
-import { StoreError } from "../../../src/search/cluster/store.js";
+import { StoreError } from "../../../src/features/cluster/store.js";
 import { s3Variables } from "./servers.js";
 
 type Reply = (response: ServerResponse, request: IncomingMessage, body: Buffer) => void;

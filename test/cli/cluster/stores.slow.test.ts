@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openStore, requireConditionalWrites } from "../../../src/cli/cluster/open-store.js";
-import { type Store, StoreError } from "../../../src/search/cluster/store.js";
+import { type Store, StoreError } from "../../../src/features/cluster/store.js";
 import { isMissing, type S3Server, startS3 } from "./servers.js";
 
 const bytesOf = (text: string) => new TextEncoder().encode(text);

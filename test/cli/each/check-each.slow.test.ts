@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { EachDocument } from "../../../src/report/formats/each-json.js";
+import type { EachDocument } from "../../../src/check/report/formats/each-json.js";
 import { everystep, preloading } from "../../support/command.js";
 import { COUNTING_CLOCK, IMPATIENT_SUPERVISOR, PATIENT_SUPERVISOR, together } from "../../support/command-clock.js";
 import { violations } from "../../support/schema.js";

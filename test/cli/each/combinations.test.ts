@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { parseSets as parseComment } from "../../../src/base/config-expectations.js";
-import { Source } from "../../../src/base/source.js";
 import { parseSets } from "../../../src/cli/option-values.js";
-import { type Combination, formatCombination } from "../../../src/engine/language/combinations.js";
+import { parseSets as parseComment } from "../../../src/core/base/config-expectations.js";
+import { Source } from "../../../src/core/base/source.js";
+import { type Combination, formatCombination } from "../../../src/core/contracts/language/combinations.js";
+import { compile, createCompiler } from "../../../src/features/assembly/steps/compile.js";
 import { createLanguageService, format } from "../../../src/index.js";
-import { compile, createCompiler } from "../../../src/steps/compile.js";
 import { listTlaCombinations } from "../../../src/tla/combinations.js";
 
 const SPEC = `spec S

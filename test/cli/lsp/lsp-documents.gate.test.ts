@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { ExecuteCommandRequest } from "vscode-languageserver-protocol/node";
 import { normalizeUri, pathOf, uriOf } from "../../../src/cli/lsp/uris.js";
-import { resolveUri } from "../../../src/steps/service/document.js";
+import { resolveUri } from "../../../src/tools/editor/document.js";
 import { run } from "../../support/command.js";
 import { Editor } from "../../support/editor.js";
 import { temporaryFolder } from "../../support/files.js";

@@ -23,8 +23,8 @@ import {
   SignatureHelpRequest,
   type TextEdit,
 } from "vscode-languageserver-protocol/node";
-import { Source } from "../../../src/base/source.js";
-import { parse } from "../../../src/steps/syntax/parse.js";
+import { Source } from "../../../src/core/base/source.js";
+import { parse } from "../../../src/core/language/syntax/parse.js";
 import { builtCommand, root, run } from "../../support/command.js";
 import { Editor, positionOf } from "../../support/editor.js";
 import { temporaryFolder } from "../../support/files.js";

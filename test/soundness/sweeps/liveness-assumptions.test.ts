@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { present } from "../../../src/base/present.js";
-import { AssumedBehaviours } from "../../../src/liveness/assumptions.js";
-import { resultOf } from "../../liveness/graphs.js";
+import { AssumedBehaviours } from "../../../src/check/liveness/assumptions.js";
+import { present } from "../../../src/core/base/present.js";
+import { resultOf } from "../../check/liveness/graphs.js";
 import { oneOf, type Random, seeded } from "../../support/mutations.js";
 import { confirmedVerdict, Translation, withGraph } from "./liveness-graphs.js";
 import { type Group, isOfStates, range, type System, verdictOf } from "./liveness-oracle.js";

@@ -1,22 +1,22 @@
-import { present } from "../../../src/base/present.js";
 import { startSearch } from "../../../src/check/choose-engine.js";
+import type { NamedGroups } from "../../../src/check/liveness/fairness.js";
+import type { PredicateTable } from "../../../src/check/liveness/product.js";
+import type { Graph } from "../../../src/check/liveness/state-graph.js";
 import { type CheckOptions, splitOptions } from "../../../src/check/options.js";
 import type { StartedSearch } from "../../../src/check/search.js";
 import { assumedOn } from "../../../src/check/temporal/assumed-fairness.js";
-import { engineFactoryOf } from "../../../src/engine/abi/language.js";
-import type { Datum } from "../../../src/engine/datum.js";
-import type { Outline } from "../../../src/engine/outline.js";
-import type { ClaimResult } from "../../../src/engine/result.js";
-import type { NamedGroups } from "../../../src/liveness/fairness.js";
-import type { PredicateTable } from "../../../src/liveness/product.js";
-import type { Graph } from "../../../src/liveness/state-graph.js";
-import { resultOf } from "../../liveness/graphs.js";
+import { present } from "../../../src/core/base/present.js";
+import type { Datum } from "../../../src/core/contracts/datum.js";
+import type { Outline } from "../../../src/core/contracts/outline.js";
+import type { ClaimResult } from "../../../src/core/contracts/result.js";
+import { engineFactoryOf } from "../../../src/speed/language.js";
+import { resultOf } from "../../check/liveness/graphs.js";
 import { checkWith } from "../../support/check-with.js";
 import { type Claim, range, type Step, type System, verdictAlong } from "./liveness-oracle.js";
 
 /* Runs whole checks for the sweeps of liveness. */
 
-/** What a check gives to src/liveness/ for its first property. */
+/** What a check gives to src/check/liveness/ for its first property. */
 export interface CheckedGraph {
   readonly graph: Graph;
   readonly steps: readonly Step[];

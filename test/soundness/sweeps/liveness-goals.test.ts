@@ -1,16 +1,16 @@
 import { expect, test } from "vitest";
-import { Exploration } from "../../../src/liveness/explore.js";
-import { nearestWithout } from "../../../src/liveness/reachability.js";
-import { type MappedGroups, starvedGroups } from "../../../src/liveness/starvation.js";
-import type { EachStep } from "../../../src/liveness/state-graph.js";
-import { resultOf } from "../../liveness/graphs.js";
+import { Exploration } from "../../../src/check/liveness/explore.js";
+import { nearestWithout } from "../../../src/check/liveness/reachability.js";
+import { type MappedGroups, starvedGroups } from "../../../src/check/liveness/starvation.js";
+import type { EachStep } from "../../../src/check/liveness/state-graph.js";
+import { resultOf } from "../../check/liveness/graphs.js";
 import { graph as drawnSystem } from "../../support/graph.js";
 import { oneOf, seeded } from "../../support/mutations.js";
 import { fairGroupsOf, withGraph } from "./liveness-graphs.js";
 import { closureOf, type Group, range, type System, verdictOf } from "./liveness-oracle.js";
 import { allShapes, drawPlaces, drawShape, drawSystem, inOrder, Outcomes, STRENGTHS } from "./liveness-systems.js";
 
-/* What src/liveness/ does without a formula: `always possible`, the fairness of a refined spec, and the graph. */
+/* What src/check/liveness/ does without a formula: `always possible`, the fairness of a refined spec, and the graph. */
 
 function compareGoals(shape: ReturnType<typeof inOrder>, goals: readonly number[]): string {
   const states = range(shape.states);

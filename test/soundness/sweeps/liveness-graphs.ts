@@ -1,10 +1,10 @@
-import { present } from "../../../src/base/present.js";
-import { type Formula, Formulas } from "../../../src/engine/ltl.js";
-import type { FairGroups } from "../../../src/liveness/fairness.js";
-import type { Lasso } from "../../../src/liveness/lasso.js";
-import type { PredicateTable } from "../../../src/liveness/product.js";
-import type { Graph } from "../../../src/liveness/state-graph.js";
-import { Arena, Bytes, Numbers } from "../../../src/search/storage/paged-list.js";
+import type { FairGroups } from "../../../src/check/liveness/fairness.js";
+import type { Lasso } from "../../../src/check/liveness/lasso.js";
+import type { PredicateTable } from "../../../src/check/liveness/product.js";
+import type { Graph } from "../../../src/check/liveness/state-graph.js";
+import { present } from "../../../src/core/base/present.js";
+import { type Formula, Formulas } from "../../../src/core/contracts/ltl.js";
+import { Arena, Bytes, Numbers } from "../../../src/speed/search/storage/paged-list.js";
 import {
   type Claim,
   isEvaluatedAtStop,
@@ -15,7 +15,7 @@ import {
   verdictAlong,
 } from "./liveness-oracle.js";
 
-/* Gives the systems and claims of the oracle the forms that src/liveness/ takes. */
+/* Gives the systems and claims of the oracle the forms that src/check/liveness/ takes. */
 
 const PREFIXES = { "~": "not", "[]": "always", "<>": "eventually" } as const;
 const INFIXES = { "&": "and", "|": "or", "=>": "implies", "<=>": "iff", "~>": "leadsTo", U: "until" } as const;

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
-import { present } from "../../../src/base/present.js";
-import type { Datum } from "../../../src/engine/datum.js";
-import { enabledIn } from "../../../src/liveness/fairness.js";
+import { enabledIn } from "../../../src/check/liveness/fairness.js";
+import { present } from "../../../src/core/base/present.js";
+import type { Datum } from "../../../src/core/contracts/datum.js";
 import { type Random, seeded } from "../../support/mutations.js";
 import { type checkAndKeepGraph, confirmedStatus } from "./liveness-checks.js";
 import { closureOf, type Group, range, type Step, type System, verdictOf } from "./liveness-oracle.js";

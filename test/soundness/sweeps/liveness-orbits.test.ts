@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { present } from "../../../src/base/present.js";
-import { formulaOrbits, memoize } from "../../../src/liveness/formula-orbits.js";
-import { findLiftedLasso, type LiftedState, type Lifting } from "../../../src/liveness/orbit-lasso.js";
-import { type Labels, OrbitProduct } from "../../../src/liveness/orbit-product.js";
-import type { PredicateTable } from "../../../src/liveness/product.js";
-import { resultOf } from "../../liveness/graphs.js";
+import { formulaOrbits, memoize } from "../../../src/check/liveness/formula-orbits.js";
+import { findLiftedLasso, type LiftedState, type Lifting } from "../../../src/check/liveness/orbit-lasso.js";
+import { type Labels, OrbitProduct } from "../../../src/check/liveness/orbit-product.js";
+import type { PredicateTable } from "../../../src/check/liveness/product.js";
+import { present } from "../../../src/core/base/present.js";
+import { resultOf } from "../../check/liveness/graphs.js";
 import { oneOf, seeded } from "../../support/mutations.js";
 import { Translation, withGraph } from "./liveness-graphs.js";
 import { closureOf, range, type System, verdictAlong, verdictOf } from "./liveness-oracle.js";

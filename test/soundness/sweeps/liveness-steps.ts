@@ -1,8 +1,8 @@
 import { expect } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
-import type { Datum } from "../../../src/engine/datum.js";
-import type { EngineUsed } from "../../../src/engine/result.js";
+import { present } from "../../../src/core/base/present.js";
+import type { Datum } from "../../../src/core/contracts/datum.js";
+import type { EngineUsed } from "../../../src/core/contracts/result.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { seeded } from "../../support/mutations.js";
 import { modelOf } from "../thresholds/checker.js";
 import { checkAndKeepGraph, confirmedStatus, textOf } from "./liveness-checks.js";

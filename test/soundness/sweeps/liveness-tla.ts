@@ -1,5 +1,5 @@
 import { expect, onTestFinished, vi } from "vitest";
-import type { EngineUsed } from "../../../src/engine/result.js";
+import type { EngineUsed } from "../../../src/core/contracts/result.js";
 import { modelOf } from "../thresholds/checker.js";
 import { checkAndKeepGraph, textOf } from "./liveness-checks.js";
 import {

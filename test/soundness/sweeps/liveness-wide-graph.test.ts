@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { projectCompiled } from "../../../src/explore/compiled-projection.js";
-import { SparseActors } from "../../../src/search/graph/sparse-actors.js";
-import { StepLog } from "../../../src/search/packed/step-log.js";
+import { SparseActors } from "../../../src/speed/search/graph/sparse-actors.js";
+import { StepLog } from "../../../src/speed/search/packed/step-log.js";
+import { projectCompiled } from "../../../src/tools/stepping/compiled-projection.js";
 import { modelOf } from "../thresholds/checker.js";
 import { type CheckedGraph, checkAndKeepGraph } from "./liveness-checks.js";
 import { closureOf, range, type Step } from "./liveness-oracle.js";

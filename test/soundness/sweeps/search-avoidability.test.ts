@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { StepVisitor } from "../../../src/engine/transition-system.js";
-import { Avoidance } from "../../../src/search/avoidability.js";
+import type { StepVisitor } from "../../../src/core/contracts/transition-system.js";
+import { Avoidance } from "../../../src/speed/search/avoidability.js";
 import { faultOf } from "../../support/graph.js";
 import { SMALL } from "./search-graphs.js";
 import { range } from "./search-oracle.js";

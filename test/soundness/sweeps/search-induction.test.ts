@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { present } from "../../../src/base/present.js";
-import { CompiledInduction } from "../../../src/search/induction/compiled-induction.js";
-import { interpret } from "../../../src/steps/engine.js";
-import { compileInduction } from "../../../src/typed/compiler/induction.js";
-import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
+import { present } from "../../../src/core/base/present.js";
+import { interpret } from "../../../src/core/interpreter/engine.js";
+import { programOf } from "../../../src/core/interpreter/semantics/program.js";
+import { compileInduction } from "../../../src/speed/compiler/induction.js";
+import { CompiledInduction } from "../../../src/speed/search/induction/compiled-induction.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "../../support/spec.js";
 import { range } from "./search-oracle.js";

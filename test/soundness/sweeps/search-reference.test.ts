@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { BreadthFirst } from "../../../src/search/breadth-first.js";
-import { findStep, OrbitSystem, unpermuted } from "../../../src/search/orbit-system.js";
-import { PathReplay, stepTo } from "../../../src/search/path.js";
-import { Traversal } from "../../../src/search/traversal.js";
+import { BreadthFirst } from "../../../src/core/search/breadth-first.js";
+import { PathReplay, stepTo } from "../../../src/core/search/path.js";
+import { findStep, OrbitSystem, unpermuted } from "../../../src/speed/search/orbit-system.js";
+import { Traversal } from "../../../src/speed/search/traversal.js";
 import { EVENTS, layered, MEDIUM, SMALL, withAllEvents, withoutPredicates, withView } from "./search-graphs.js";
 import { type Graph, isInside, type Limits, OracleSearch, type Outcome, type Place, range } from "./search-oracle.js";
 import { countsOf, expectFlags, expectOutcome, expectSame, systemOf } from "./search-runs.js";

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { present } from "../../../src/base/present.js";
-import { GraphBuilder } from "../../../src/search/graph/build-graph.js";
-import { StepPredicateTable } from "../../../src/search/graph/step-predicates.js";
-import { GraphMemory } from "../../../src/search/storage/graph-memory.js";
+import { present } from "../../../src/core/base/present.js";
+import { GraphBuilder } from "../../../src/speed/search/graph/build-graph.js";
+import { StepPredicateTable } from "../../../src/speed/search/graph/step-predicates.js";
+import { GraphMemory } from "../../../src/speed/search/storage/graph-memory.js";
 import { requireShortcuts } from "../../support/shortcuts.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { layered, MEDIUM, SMALL, withAllEvents, withoutPredicates, withView } from "./search-graphs.js";

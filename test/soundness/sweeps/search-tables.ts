@@ -1,5 +1,5 @@
-import type { CompiledModel, EmitTarget, StateStorage } from "../../../src/engine/abi/abi.js";
-import type { Code, Local } from "../../../src/wasm/function-builder.js";
+import type { CompiledModel, EmitTarget, StateStorage } from "../../../src/speed/abi/abi.js";
+import type { Code, Local } from "../../../src/speed/wasm/function-builder.js";
 import { type Branch, type Graph, type Predicate, range, type Truth } from "./search-oracle.js";
 
 /* Compiled code that reads a graph from tables. It is written in a millisecond, with states of any width. */

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { CompiledWalker } from "../../../src/search/walk/compiled-walker.js";
-import { InterpretedWalker } from "../../../src/search/walk/interpreted-walker.js";
-import { Simulation, type SimulationSettings } from "../../../src/search/walk/simulation.js";
-import { walkCode } from "../../../src/search/walk/walk-code.js";
+import { CompiledWalker } from "../../../src/speed/search/walk/compiled-walker.js";
+import { InterpretedWalker } from "../../../src/speed/search/walk/interpreted-walker.js";
+import { Simulation, type SimulationSettings } from "../../../src/speed/search/walk/simulation.js";
+import { walkCode } from "../../../src/speed/search/walk/walk-code.js";
 import { EVENTS, layered, withoutPredicates } from "./search-graphs.js";
 import { type Graph, range } from "./search-oracle.js";
 import { inlineThreads, systemOf } from "./search-runs.js";

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { check } from "../../../src/index.js";
-import { CompiledInduction } from "../../../src/search/induction/compiled-induction.js";
-import { SleepSets } from "../../../src/typed/compiler/steps/sleep-sets.js";
+import { SleepSets } from "../../../src/speed/compiler/steps/sleep-sets.js";
+import { CompiledInduction } from "../../../src/speed/search/induction/compiled-induction.js";
 import { ACCESSES, countInterleavings, SHARED } from "./steps-interleavings-oracle.js";
 import { forPairs, modelWith } from "./steps-sweep.js";
 import { bits, named, range, type Type } from "./steps-types-oracle.js";

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { present } from "../../../src/base/present.js";
 import { refinementChecks } from "../../../src/check/temporal/refinement.js";
-import { compile } from "../../../src/steps/compile.js";
-import { interpret } from "../../../src/steps/engine.js";
-import type { RefinedModel } from "../../../src/typed/program/atoms.js";
+import { present } from "../../../src/core/base/present.js";
+import { interpret } from "../../../src/core/interpreter/engine.js";
+import type { RefinedModel } from "../../../src/core/model/program/atoms.js";
+import { compile } from "../../../src/features/assembly/steps/compile.js";
 import { Machine, type Verdicts } from "./steps-machine.js";
 import { forPairs, modelWith, outcomeText } from "./steps-sweep.js";
 import {

@@ -1,5 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { ModuleContext } from "../../../src/typed/compiler/context/module-context.js";
+import { ModuleContext } from "../../../src/speed/compiler/context/module-context.js";
 import {
   compileAsIfLarge,
   forPairs,

@@ -1,14 +1,14 @@
-import { present } from "../../../src/base/present.js";
-import { heap, initializeHeap } from "../../../src/engine/abi/heap-layout.js";
-import type { Nodes } from "../../../src/engine/abi/stored-layout.js";
-import { type Datum, partsOf } from "../../../src/engine/datum.js";
-import type { Model } from "../../../src/steps/model.js";
-import { type CompileProgramOptions, compileModel } from "../../../src/typed/compiler/compile.js";
-import { decode, formOf, imageOfWords, storageOf } from "../../../src/typed/compiler/layout/decode-states.js";
-import { isScratch, keysOf, layoutOf, packChunks } from "../../../src/typed/compiler/layout/state-layout.js";
-import { imageOf, wordsOfImage } from "../../../src/typed/compiler/layout/value-encoding.js";
-import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
-import { fromDatum, toDatum } from "../../../src/typed/values/datum.js";
+import { present } from "../../../src/core/base/present.js";
+import { type Datum, partsOf } from "../../../src/core/contracts/datum.js";
+import { programOf } from "../../../src/core/interpreter/semantics/program.js";
+import type { Model } from "../../../src/core/language/model.js";
+import { fromDatum, toDatum } from "../../../src/core/model/values/datum.js";
+import { heap, initializeHeap } from "../../../src/speed/abi/heap-layout.js";
+import type { Nodes } from "../../../src/speed/abi/stored-layout.js";
+import { type CompileProgramOptions, compileModel } from "../../../src/speed/compiler/compile.js";
+import { decode, formOf, imageOfWords, storageOf } from "../../../src/speed/compiler/layout/decode-states.js";
+import { isScratch, keysOf, layoutOf, packChunks } from "../../../src/speed/compiler/layout/state-layout.js";
+import { imageOf, wordsOfImage } from "../../../src/speed/compiler/layout/value-encoding.js";
 import { listening } from "../../support/compiled.js";
 import {
   entriesOf,
@@ -21,7 +21,7 @@ import {
   variant,
 } from "./steps-values-oracle.js";
 
-/** The claims that do not have their usual truth, by the kind and index of engine/abi/abi.ts, as in `0.2`. */
+/** The claims that do not have their usual truth, by the kind and index of speed/abi/abi.ts, as in `0.2`. */
 export type Verdicts = Record<string, boolean | "error">;
 
 export interface Branch {

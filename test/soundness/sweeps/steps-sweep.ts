@@ -1,11 +1,11 @@
 import { expect, onTestFinished, vi } from "vitest";
-import { present } from "../../../src/base/present.js";
-import { Source } from "../../../src/base/source.js";
-import { steps } from "../../../src/languages.js";
-import { compileTree } from "../../../src/steps/chain.js";
-import type { Model } from "../../../src/steps/model.js";
-import { parse } from "../../../src/steps/syntax/parse.js";
-import { FunctionContext } from "../../../src/typed/compiler/context/function-context.js";
+import { present } from "../../../src/core/base/present.js";
+import { Source } from "../../../src/core/base/source.js";
+import { compileTree } from "../../../src/core/language/compile.js";
+import type { Model } from "../../../src/core/language/model.js";
+import { parse } from "../../../src/core/language/syntax/parse.js";
+import { steps } from "../../../src/features/assembly/languages.js";
+import { FunctionContext } from "../../../src/speed/compiler/context/function-context.js";
 import { Machine } from "./steps-machine.js";
 import { sampleOf, type Type } from "./steps-types-oracle.js";
 import { attempt, isSame, literalOf, type Outcome, type State } from "./steps-values-oracle.js";

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { present } from "../../../src/base/present.js";
-import { interpret } from "../../../src/steps/engine.js";
-import type { Model } from "../../../src/steps/model.js";
-import { programOf } from "../../../src/typed/interpreter/semantics/program.js";
-import { signaturesOf } from "../../../src/typed/symmetry/labelling.js";
-import { needsLabelling, stateSymmetryOf } from "../../../src/typed/symmetry/orbits.js";
+import { present } from "../../../src/core/base/present.js";
+import { interpret } from "../../../src/core/interpreter/engine.js";
+import { programOf } from "../../../src/core/interpreter/semantics/program.js";
+import type { Model } from "../../../src/core/language/model.js";
+import { signaturesOf } from "../../../src/speed/symmetry/labelling.js";
+import { needsLabelling, stateSymmetryOf } from "../../../src/speed/symmetry/orbits.js";
 import { Machine, plainOf } from "./steps-machine.js";
 import { permuted, type Renaming, renamingOf, renamings } from "./steps-orbits-oracle.js";
 import { modelWith, outcomeText } from "./steps-sweep.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { check } from "../../../src/agenda/check.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { Branches } from "../../../src/tla/memo/branches.js";
 import { Site } from "../../../src/tla/memo/site.js";
 import { compareLowered } from "../../tla/random/compare-lowered.js";

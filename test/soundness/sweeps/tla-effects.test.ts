@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
-import { Draws } from "../../../src/engine/draws.js";
-import { tla } from "../../../src/languages/tla/language.js";
+import { present } from "../../../src/core/base/present.js";
+import { Draws } from "../../../src/core/contracts/draws.js";
+import { check } from "../../../src/features/assembly/check.js";
+import { tla } from "../../../src/features/assembly/tla/language.js";
 import { RecordedSystem } from "../../../src/tla/temporal/recorded-system.js";
 import { modelOf, statuses } from "../../tla/packed/modules.js";
 import { GRID } from "./tla-action-forms.js";

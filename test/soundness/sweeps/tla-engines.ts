@@ -1,7 +1,7 @@
 import { expect, onTestFinished, vi } from "vitest";
-import { present } from "../../../src/base/present.js";
-import type { Datum } from "../../../src/engine/datum.js";
-import { catchFault } from "../../../src/engine/transition-system.js";
+import { present } from "../../../src/core/base/present.js";
+import type { Datum } from "../../../src/core/contracts/datum.js";
+import { catchFault } from "../../../src/core/contracts/transition-system.js";
 import type { Definition, Spec } from "../../../src/tla/core.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
 import { Orbits, watchOf } from "../../../src/tla/engine/orbits.js";

@@ -1,5 +1,5 @@
-import { present } from "../../../src/base/present.js";
-import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
+import { present } from "../../../src/core/base/present.js";
+import { type CompileTlaOptions, compileTla } from "../../../src/features/assembly/tla/index.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { optionsOf } from "../../tla/modules/support.js";
 import { evaluate, type Scope, Solver, type State, type Step, scopeOf, type Term } from "./tla-oracle.js";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { present } from "../../../src/base/present.js";
-import { Unsupported } from "../../../src/engine/abi/unsupported.js";
-import { tla } from "../../../src/languages/tla/language.js";
+import { present } from "../../../src/core/base/present.js";
+import { Unsupported } from "../../../src/core/contracts/language/unsupported.js";
+import { tla } from "../../../src/features/assembly/tla/language.js";
 import type { TermOf } from "../../../src/tla/evaluate/index.js";
 import { isSumOrUnion } from "../../../src/tla/evaluate/symmetry/folds.js";
 import { resolve } from "../../../src/tla/evaluate/unfold.js";

@@ -1,27 +1,27 @@
-import { present } from "../../../src/base/present.js";
 import { startSearch, withSwitches } from "../../../src/check/choose-engine.js";
 import { type CheckOptions, splitOptions } from "../../../src/check/options.js";
 import type { GraphWithPredicates } from "../../../src/check/outcome/search-result.js";
 import { ReferenceSearch } from "../../../src/check/reference-search.js";
 import type { StartedSearch } from "../../../src/check/search.js";
-import { engineFactoryOf } from "../../../src/engine/abi/language.js";
-import type { Outline } from "../../../src/engine/outline.js";
-import type { TemporalSemantics } from "../../../src/engine/temporal.js";
-import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
+import { present } from "../../../src/core/base/present.js";
+import type { Outline } from "../../../src/core/contracts/outline.js";
+import type { TemporalSemantics } from "../../../src/core/contracts/temporal.js";
+import { compile } from "../../../src/features/assembly/steps/compile.js";
+import { type CompileTlaOptions, compileTla } from "../../../src/features/assembly/tla/index.js";
 import { NodeThreads } from "../../../src/node/search-threads.js";
-import type { PackedOptions } from "../../../src/search/packed/options.js";
-import { barrierCell } from "../../../src/search/runtime/barrier.js";
-import type { ThreadSetup } from "../../../src/search/serve-thread.js";
-import { compile } from "../../../src/steps/compile.js";
+import { engineFactoryOf } from "../../../src/speed/language.js";
+import type { PackedOptions } from "../../../src/speed/search/packed/options.js";
+import { barrierCell } from "../../../src/speed/search/runtime/barrier.js";
+import type { ThreadSetup } from "../../../src/speed/search/serve-thread.js";
 import { checkWith } from "../../support/check-with.js";
 
 /* All that these tests need of src/. It is loaded as it is, and through edited-checker.ts. */
 
 export { simulate } from "../../../src/check/simulation/simulate.js";
 export { SpillFiles } from "../../../src/node/spill-files.js";
-export { stepLogSizes } from "../../../src/search/packed/step-log.js";
-export { setDefaultSizes } from "../../../src/search/packed/worker/memory-map.js";
-export { GraphMemory } from "../../../src/search/storage/graph-memory.js";
+export { stepLogSizes } from "../../../src/speed/search/packed/step-log.js";
+export { setDefaultSizes } from "../../../src/speed/search/packed/worker/memory-map.js";
+export { GraphMemory } from "../../../src/speed/search/storage/graph-memory.js";
 export { InlineThreads } from "../../support/inline-threads.js";
 export { checkOnLocalCluster } from "../../support/local-cluster.js";
 export { SHORTCUTS } from "../../support/shortcut-methods.js";

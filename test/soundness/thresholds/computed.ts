@@ -1,4 +1,4 @@
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
 import type { Definition } from "../../../src/tla/core.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import type { Outline } from "../../../src/engine/outline.js";
+import type { Outline } from "../../../src/core/contracts/outline.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { requireShortcuts } from "../../support/shortcuts.js";
 import { checkOnLocalCluster, modelOf } from "./checker.js";
 import { moduleOf } from "./models.js";

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { check } from "../../../src/agenda/check.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { diskIfForced } from "../../support/forced-archive.js";
 import { requireShortcuts } from "../../support/shortcuts.js";
 import { checkWithBoth } from "../../support/statuses.js";

@@ -1,10 +1,10 @@
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
-import { present } from "../../../src/base/present.js";
 import type { CheckOptions } from "../../../src/check/options.js";
-import type { Outline } from "../../../src/engine/outline.js";
-import type { CheckResult } from "../../../src/engine/result.js";
-import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
-import type { PackedOptions } from "../../../src/search/packed/options.js";
+import { present } from "../../../src/core/base/present.js";
+import type { Outline } from "../../../src/core/contracts/outline.js";
+import type { CheckResult } from "../../../src/core/contracts/result.js";
+import type { Snapshot } from "../../../src/speed/search/packed/checkpoint.js";
+import type { PackedOptions } from "../../../src/speed/search/packed/options.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { Shelf } from "../../support/shelf.js";
 import { requireShortcuts, type Shortcut } from "../../support/shortcuts.js";

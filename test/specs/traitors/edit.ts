@@ -1,6 +1,6 @@
 import { expect } from "vitest";
+import type { Model } from "../../../src/core/language/model.js";
 import { check, compile } from "../../../src/index.js";
-import type { Model } from "../../../src/steps/model.js";
 import { textOf } from "../../support/models.js";
 
 export type Constants = Readonly<Record<string, number | boolean>>;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/present.js";
+import { drawSpaceTime } from "../../../src/check/report/messages/space-time-diagram.js";
+import { present } from "../../../src/core/base/present.js";
 import { check, createStepper, type StepperState } from "../../../src/index.js";
-import { drawSpaceTime } from "../../../src/report/messages/space-time-diagram.js";
 import { textOf } from "../../support/models.js";
 import { modelWith } from "./edit.js";
 

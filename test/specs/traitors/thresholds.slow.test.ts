@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
 import { check, stateGraph } from "../../../src/index.js";
 import { type Constants, EVERY_SET, edited, modelWith, shipped } from "./edit.js";
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { fencesOf } from "../../../scripts/manual/blocks.mjs";
-import { present } from "../../../src/base/present.js";
+import { adviseOnFairness } from "../../../src/check/report/advice/fairness.js";
+import { formatFairnessLines } from "../../../src/check/report/loop-fairness.js";
+import { present } from "../../../src/core/base/present.js";
+import { plain } from "../../../src/core/report/style.js";
 import { check } from "../../../src/index.js";
-import { adviseOnFairness } from "../../../src/report/advice/fairness.js";
-import { formatFairnessLines } from "../../../src/report/loop-fairness.js";
-import { plain } from "../../../src/report/style.js";
 import { textOf } from "../../support/models.js";
 import { EVERY_SET, edited, modelWith, shipped, statusOf } from "./edit.js";
 

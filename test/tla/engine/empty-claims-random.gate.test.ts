@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { emptiedClaimOf } from "../../../src/engine/finding.js";
+import { emptiedClaimOf } from "../../../src/core/contracts/finding.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { checkSwitched } from "../../check/lowered/both.js";
 import { moduleOf } from "../../support/branch-notes.js";
 import { oneOf, type Random, seeded } from "../../support/mutations.js";

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { check } from "../../../src/agenda/check.js";
 import type { CheckOptions } from "../../../src/check/options.js";
-import { emptiedClaimOf } from "../../../src/engine/finding.js";
-import { listRemarks, subjectOf } from "../../../src/engine/remark.js";
-import type { CheckResult } from "../../../src/engine/result.js";
+import { emptiedClaimOf } from "../../../src/core/contracts/finding.js";
+import { listRemarks, subjectOf } from "../../../src/core/contracts/remark.js";
+import type { CheckResult } from "../../../src/core/contracts/result.js";
+import { check } from "../../../src/features/assembly/check.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { checkSwitched } from "../../check/lowered/both.js";
 import { moduleOf } from "../../support/branch-notes.js";

@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
-import { present } from "../../../src/base/present.js";
-import { languageOf } from "../../../src/engine/abi/language.js";
-import type { Datum } from "../../../src/engine/datum.js";
-import { notationOf } from "../../../src/engine/notation.js";
-import type { Outline } from "../../../src/engine/outline.js";
-import type { Explanation, Trace } from "../../../src/engine/result.js";
-import type { Part } from "../../../src/engine/transition-system.js";
+import { present } from "../../../src/core/base/present.js";
+import type { Datum } from "../../../src/core/contracts/datum.js";
+import { notationOf } from "../../../src/core/contracts/notation.js";
+import type { Outline } from "../../../src/core/contracts/outline.js";
+import type { Explanation, Trace } from "../../../src/core/contracts/result.js";
+import type { Part } from "../../../src/core/contracts/transition-system.js";
+import { type CompileTlaOptions, compileTla } from "../../../src/features/assembly/tla/index.js";
 import { type CheckResult, check } from "../../../src/index.js";
-import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
+import { languageOf } from "../../../src/speed/language.js";
 import { byGroup } from "../../support/remarks.js";
 
 const COUNTER = String.raw`---- MODULE Counter ----

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
-import { strictStatusOfCheck } from "../../../src/report/strict.js";
-import { plain } from "../../../src/report/style.js";
+import { strictStatusOfCheck } from "../../../src/check/report/strict.js";
+import { present } from "../../../src/core/base/present.js";
+import { plain } from "../../../src/core/report/style.js";
+import { check } from "../../../src/features/assembly/check.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { remarkOnView } from "../../../src/tla/engine/views/exact-view.js";
 import { byGroup } from "../../support/remarks.js";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
-import { hasRemark } from "../../../src/engine/remark.js";
+import { present } from "../../../src/core/base/present.js";
+import { hasRemark } from "../../../src/core/contracts/remark.js";
+import { check } from "../../../src/features/assembly/check.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { remarkOnView } from "../../../src/tla/engine/views/exact-view.js";
 import { oneOf, seeded } from "../../support/mutations.js";

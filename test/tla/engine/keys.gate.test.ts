@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
 import { Candidates } from "../../../src/tla/engine/candidates.js";
 import { ImageHashes } from "../../../src/tla/engine/image-hashes.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { check } from "../../../src/agenda/check.js";
 import type { CheckOptions } from "../../../src/check/options.js";
-import { formatClaimLines, isOnlyFailure } from "../../../src/report/claims.js";
-import { plain } from "../../../src/report/style.js";
+import { formatClaimLines, isOnlyFailure } from "../../../src/check/report/claims.js";
+import { plain } from "../../../src/core/report/style.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { formatVerdictLines } from "../../support/reports.js";
 import { modelOf } from "../packed/modules.js";
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
 import type { InternalOptions } from "../../../src/check/options.js";
-import type { Outline } from "../../../src/engine/outline.js";
+import { present } from "../../../src/core/base/present.js";
+import type { Outline } from "../../../src/core/contracts/outline.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { Orbits, watchOf } from "../../../src/tla/engine/orbits.js";

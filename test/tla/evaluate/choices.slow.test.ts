@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
+import { compileTla, rewriteModule } from "../../../src/features/assembly/tla/index.js";
 import { check, simulate } from "../../../src/index.js";
-import { compileTla, rewriteModule } from "../../../src/languages/tla/index.js";
 import { checkForced } from "../../check/lowered/both.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 

@@ -1,6 +1,6 @@
-import { present } from "../../../src/base/present.js";
-import type { Warning } from "../../../src/base/warning.js";
-import { catchFault, type Fault } from "../../../src/engine/transition-system.js";
+import { present } from "../../../src/core/base/present.js";
+import type { Warning } from "../../../src/core/base/warning.js";
+import { catchFault, type Fault } from "../../../src/core/contracts/transition-system.js";
 import type { Spec } from "../../../src/tla/core.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
 import { Orbits, watchOf } from "../../../src/tla/engine/orbits.js";

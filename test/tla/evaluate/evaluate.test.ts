@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { compileTla } from "../../../src/features/assembly/tla/index.js";
 import { check } from "../../../src/index.js";
-import { compileTla } from "../../../src/languages/tla/index.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { actionCases, moduleOf } from "./actions.js";
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { check } from "../../../src/agenda/check.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { oneOf, seeded } from "../../support/mutations.js";
 import { modelOf } from "../packed/modules.js";
 import { countedSearch, specOf, withoutWork } from "./counted-search.js";

@@ -1,4 +1,4 @@
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
 import { oneOf, seeded } from "../../support/mutations.js";
 
 /*

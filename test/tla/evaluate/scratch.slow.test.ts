@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
-import { createStore } from "../../../src/engine/abi/node-store.js";
-import { resultOrFault } from "../../../src/engine/transition-system.js";
-import { compileTla } from "../../../src/languages/tla/index.js";
+import { present } from "../../../src/core/base/present.js";
+import { resultOrFault } from "../../../src/core/contracts/transition-system.js";
+import { check } from "../../../src/features/assembly/check.js";
+import { compileTla } from "../../../src/features/assembly/tla/index.js";
+import { createStore } from "../../../src/speed/abi/node-store.js";
 import { machineOf } from "../../../src/tla/engine/checked-machine.js";
 import type { Machine, MachineOptions } from "../../../src/tla/engine/machine.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { compileTla } from "../../../src/languages/tla/index.js";
+import { compileTla } from "../../../src/features/assembly/tla/index.js";
 
 const record = (at: number) => `{"op": "get", "time": ${2 ** 40 + at}, "args": [1, 0.5], "in": {"n": 1, "ms": 1.5}}`;
 const files = [

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
-import { createStore } from "../../../src/engine/abi/node-store.js";
-import { compileTla } from "../../../src/languages/tla/index.js";
+import { compileTla } from "../../../src/features/assembly/tla/index.js";
+import { createStore } from "../../../src/speed/abi/node-store.js";
 import type { Definition } from "../../../src/tla/core.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { constantHooks } from "../../../src/tla/engine/orbits.js";

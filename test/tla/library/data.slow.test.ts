@@ -11,14 +11,14 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
 import { FollowedModule } from "../../../src/cli/explorer-spec.js";
 import { acceptColumns } from "../../../src/cli/figures.js";
 import { reportFailure } from "../../../src/cli/report-failure.js";
 import { runTlc } from "../../../src/cli/tlc/run.js";
-import { compileTla } from "../../../src/languages/tla/index.js";
+import { present } from "../../../src/core/base/present.js";
+import { check } from "../../../src/features/assembly/check.js";
+import { compileTla } from "../../../src/features/assembly/tla/index.js";
 import { type CheckFileOptions, checkFile } from "../../../src/node/check-file.js";
 import { confinedHost, startsAt } from "../../../src/node/data-files.js";
 import { loadRun, saveRun } from "../../../src/node/saved-run.js";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
-import { compileTla } from "../../../src/languages/tla/index.js";
+import { present } from "../../../src/core/base/present.js";
+import { check } from "../../../src/features/assembly/check.js";
+import { compileTla } from "../../../src/features/assembly/tla/index.js";
 import { Evaluator } from "../../../src/tla/evaluate/index.js";
 import { libraryModule, libraryNames, nativeOf } from "../../../src/tla/library/index.js";
 import { loadSpec } from "../../../src/tla/modules/index.js";

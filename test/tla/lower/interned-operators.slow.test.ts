@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { Unsupported } from "../../../src/engine/abi/unsupported.js";
+import { Unsupported } from "../../../src/core/contracts/language/unsupported.js";
 import { FOLDS, OPERATIONS } from "../../../src/tla/lower/interned/library.js";
 import { compareLowered, modelOf } from "../random/compare-lowered.js";
 import { CASES, DEFINITIONS, VALUES } from "./operator-cases.js";

@@ -1,6 +1,6 @@
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
+import { compute } from "../../../src/core/model/arithmetic.js";
 import { ALWAYS, type Node } from "../../../src/tla/lower/terms/index.js";
-import { compute } from "../../../src/typed/ir/arithmetic.js";
 
 /** Returns the value of a node in a state. A condition is 0 or 1. */
 export function numberOf(node: Node, cells: readonly number[], known: Map<Node, number>): number {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { present } from "../../../src/base/present.js";
-import { resultOrFault } from "../../../src/engine/transition-system.js";
-import { compileTla } from "../../../src/languages/tla/index.js";
+import { present } from "../../../src/core/base/present.js";
+import { resultOrFault } from "../../../src/core/contracts/transition-system.js";
+import { compileTla } from "../../../src/features/assembly/tla/index.js";
 import type { Definition } from "../../../src/tla/core.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";

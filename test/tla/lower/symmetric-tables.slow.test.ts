@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { check } from "../../../src/agenda/check.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { comparable, modelOf } from "../packed/modules.js";
 
 afterEach(() => vi.unstubAllEnvs());

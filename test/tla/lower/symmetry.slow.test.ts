@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { check } from "../../../src/agenda/check.js";
 import type { Profile } from "../../../src/check/outcome/profile.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { CODES, type Code } from "../../check/lowered/both.js";
 import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";

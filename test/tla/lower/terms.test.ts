@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
+import { compute } from "../../../src/core/model/arithmetic.js";
 import * as terms from "../../../src/tla/lower/terms/index.js";
-import { compute } from "../../../src/typed/ir/arithmetic.js";
 import { numberOf } from "./node-values.js";
 
 const RANGES = [

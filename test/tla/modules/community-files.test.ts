@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
-import { compileTla } from "../../../src/languages/tla/index.js";
+import { present } from "../../../src/core/base/present.js";
+import { check } from "../../../src/features/assembly/check.js";
+import { compileTla } from "../../../src/features/assembly/tla/index.js";
 import { fingerprintOf } from "../../../src/tla/engine/fingerprint.js";
 import { libraryModule } from "../../../src/tla/library/index.js";
 import { loadSpec } from "../../../src/tla/modules/index.js";

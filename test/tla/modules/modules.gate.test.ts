@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { compileTla } from "../../../src/languages/tla/index.js";
+import { compileTla } from "../../../src/features/assembly/tla/index.js";
 import { type LoadOptions, loadSpec, resolveQuery, specOf, tlcStatusOf } from "../../../src/tla/modules/index.js";
 import { meanings } from "./meanings.js";
 import { type Bodies, moduleText, optionsOf } from "./support.js";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { applyMutant } from "../../../src/base/mutant.js";
-import { present } from "../../../src/base/present.js";
-import { compileTla, rewriteModule } from "../../../src/languages/tla/index.js";
-import { compileMutant, mutantsOfTla } from "../../../src/languages/tla/internal.js";
+import { applyMutant } from "../../../src/core/base/mutant.js";
+import { present } from "../../../src/core/base/present.js";
+import { compileTla, rewriteModule } from "../../../src/features/assembly/tla/index.js";
+import { compileMutant, mutantsOfTla } from "../../../src/features/assembly/tla/internal.js";
 
 const moduleOf = (name: string, body: string): string => `---- MODULE ${name} ----\n${body}\n====\n`;
 const withSteps = (steps: string, name = "M"): string =>

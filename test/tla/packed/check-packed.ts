@@ -1,14 +1,14 @@
 import { expect } from "vitest";
-import { present } from "../../../src/base/present.js";
 import { CompiledSearch } from "../../../src/check/compiled-search.js";
 import type { CheckOptions } from "../../../src/check/options.js";
-import { type HostedInstance, provideEvaluator } from "../../../src/engine/abi/hosted.js";
-import { languageOf } from "../../../src/engine/abi/language.js";
-import type { NodeStore } from "../../../src/engine/abi/node-store.js";
-import type { Outline } from "../../../src/engine/outline.js";
-import { createTlaEvaluator } from "../../../src/languages/tla/evaluator.js";
-import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
-import type { PackedOptions } from "../../../src/search/packed/options.js";
+import { present } from "../../../src/core/base/present.js";
+import type { Outline } from "../../../src/core/contracts/outline.js";
+import { createTlaEvaluator } from "../../../src/features/assembly/tla/evaluator.js";
+import { type HostedInstance, provideEvaluator } from "../../../src/speed/abi/hosted.js";
+import type { NodeStore } from "../../../src/speed/abi/node-store.js";
+import { languageOf } from "../../../src/speed/language.js";
+import type { Snapshot } from "../../../src/speed/search/packed/checkpoint.js";
+import type { PackedOptions } from "../../../src/speed/search/packed/options.js";
 import { checkWith } from "../../support/check-with.js";
 import type { Saved } from "../../support/checkpoints.js";
 

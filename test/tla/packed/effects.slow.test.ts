@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
 import type { InternalOptions } from "../../../src/check/options.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
-import { subjectOf } from "../../../src/engine/remark.js";
+import { present } from "../../../src/core/base/present.js";
+import { subjectOf } from "../../../src/core/contracts/remark.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { SpillFiles } from "../../../src/node/spill-files.js";
-import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
+import type { Snapshot } from "../../../src/speed/search/packed/checkpoint.js";
 import { checkSwitched } from "../../check/lowered/both.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { byGroup } from "../../support/remarks.js";

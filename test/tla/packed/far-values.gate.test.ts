@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { check } from "../../../src/agenda/check.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { restored } from "../../support/checkpoints.js";
 import { maySkip, skipTo } from "../far-heap.js";
 import { type Prepare, savedAfter } from "./check-packed.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { check } from "../../../src/agenda/check.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { modelOf } from "./modules.js";
 

@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { present } from "../../../src/base/present.js";
-import { languageOf } from "../../../src/engine/abi/language.js";
+import { present } from "../../../src/core/base/present.js";
+import { compileTla } from "../../../src/features/assembly/tla/index.js";
 import { type CheckOptions, check } from "../../../src/index.js";
-import { compileTla } from "../../../src/languages/tla/index.js";
-import { Random } from "../../../src/search/walk/random-walk.js";
+import { languageOf } from "../../../src/speed/language.js";
+import { Random } from "../../../src/speed/search/walk/random-walk.js";
 import { byGroup } from "../../support/remarks.js";
 
 afterEach(() => void vi.unstubAllEnvs());

@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { check } from "../../../src/agenda/check.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { SpillFiles } from "../../../src/node/spill-files.js";
-import type { Snapshot } from "../../../src/search/packed/checkpoint.js";
+import type { Snapshot } from "../../../src/speed/search/packed/checkpoint.js";
 import { checkForced } from "../../check/lowered/both.js";
 import { restored, type Saved } from "../../support/checkpoints.js";
 import { useSmallBatches } from "../../support/small-batches.js";

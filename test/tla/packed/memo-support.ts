@@ -1,6 +1,6 @@
 import { expect } from "vitest";
-import { createStore } from "../../../src/engine/abi/node-store.js";
-import { resultOrFault } from "../../../src/engine/transition-system.js";
+import { resultOrFault } from "../../../src/core/contracts/transition-system.js";
+import { createStore } from "../../../src/speed/abi/node-store.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
 import { loadSpec } from "../../../src/tla/modules/index.js";
 import { Heap } from "../../../src/tla/values/index.js";

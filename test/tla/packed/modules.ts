@@ -1,11 +1,11 @@
 import { expect, vi } from "vitest";
-import { check } from "../../../src/agenda/check.js";
 import type { CheckOptions } from "../../../src/check/options.js";
-import type { Outline } from "../../../src/engine/outline.js";
-import { subjectOf } from "../../../src/engine/remark.js";
-import type { CheckResult } from "../../../src/engine/result.js";
-import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
-import { toListedCheck } from "../../../src/report/remarks/remarks.js";
+import { toListedCheck } from "../../../src/check/report/remarks/remarks.js";
+import type { Outline } from "../../../src/core/contracts/outline.js";
+import { subjectOf } from "../../../src/core/contracts/remark.js";
+import type { CheckResult } from "../../../src/core/contracts/result.js";
+import { check } from "../../../src/features/assembly/check.js";
+import { type CompileTlaOptions, compileTla } from "../../../src/features/assembly/tla/index.js";
 import { diskIfForced } from "../../support/forced-archive.js";
 
 export function compiled(body: string, config: string, options: Partial<CompileTlaOptions> = {}) {

@@ -1,4 +1,4 @@
-import type { CompileTlaOptions } from "../../../src/languages/tla/index.js";
+import type { CompileTlaOptions } from "../../../src/features/assembly/tla/index.js";
 import { modelOf } from "./modules.js";
 
 /** Views of `waits` that hide only `last`, and do not commute with the permutations. */

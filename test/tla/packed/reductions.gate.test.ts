@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import type { CheckResult } from "../../../src/engine/result.js";
+import type { CheckResult } from "../../../src/core/contracts/result.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import { checkBoth, compiled, modelOf, statuses } from "./modules.js";

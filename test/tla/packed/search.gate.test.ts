@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { check } from "../../../src/agenda/check.js";
 import type { Profile } from "../../../src/check/outcome/profile.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
-import { languageOf } from "../../../src/engine/abi/language.js";
-import { CompiledWalker } from "../../../src/search/walk/compiled-walker.js";
-import { walkCode } from "../../../src/search/walk/walk-code.js";
+import { check } from "../../../src/features/assembly/check.js";
+import { languageOf } from "../../../src/speed/language.js";
+import { CompiledWalker } from "../../../src/speed/search/walk/compiled-walker.js";
+import { walkCode } from "../../../src/speed/search/walk/walk-code.js";
 import { restored } from "../../support/checkpoints.js";
 import { byGroup } from "../../support/remarks.js";
 import { Shelf } from "../../support/shelf.js";

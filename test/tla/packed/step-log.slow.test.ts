@@ -1,15 +1,15 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
 import { startSearch } from "../../../src/check/choose-engine.js";
 import { splitOptions } from "../../../src/check/options.js";
 import { checkTemporalClaims } from "../../../src/check/temporal/check-temporal.js";
 import { EarlyRefutation, refutable } from "../../../src/check/temporal/early-refutation.js";
-import { languageOf } from "../../../src/engine/abi/language.js";
-import { inTimeSlices } from "../../../src/engine/time-slices.js";
-import { GraphBlock } from "../../../src/search/graph/batch.js";
-import { GraphBuilder } from "../../../src/search/graph/build-graph.js";
-import { stepLogSizes } from "../../../src/search/packed/step-log.js";
+import { present } from "../../../src/core/base/present.js";
+import { inTimeSlices } from "../../../src/core/contracts/time-slices.js";
+import { check } from "../../../src/features/assembly/check.js";
+import { languageOf } from "../../../src/speed/language.js";
+import { GraphBlock } from "../../../src/speed/search/graph/batch.js";
+import { GraphBuilder } from "../../../src/speed/search/graph/build-graph.js";
+import { stepLogSizes } from "../../../src/speed/search/packed/step-log.js";
 import { comparable, modelOf } from "./modules.js";
 
 const defaults = { ...stepLogSizes };

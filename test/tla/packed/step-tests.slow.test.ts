@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { present } from "../../../src/base/present.js";
-import { resultOrFault } from "../../../src/engine/transition-system.js";
+import { present } from "../../../src/core/base/present.js";
+import { resultOrFault } from "../../../src/core/contracts/transition-system.js";
 import { Machine } from "../../../src/tla/engine/machine.js";
 import { loadSpec } from "../../../src/tla/modules/index.js";
 import { actionGroupsOf } from "../../../src/tla/temporal/action-groups.js";

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { check } from "../../../src/agenda/check.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
-import { BLOCK } from "../../../src/search/graph/batch-code.js";
-import { GraphWorkers } from "../../../src/search/graph/workers.js";
-import { stepLogSizes } from "../../../src/search/packed/step-log.js";
+import { check } from "../../../src/features/assembly/check.js";
+import { BLOCK } from "../../../src/speed/search/graph/batch-code.js";
+import { GraphWorkers } from "../../../src/speed/search/graph/workers.js";
+import { stepLogSizes } from "../../../src/speed/search/packed/step-log.js";
 import { byGroup } from "../../support/remarks.js";
 import { ReadyThreads } from "../../support/threads.js";
 import { maySkip, skipTo } from "../far-heap.js";

@@ -1,10 +1,10 @@
 import { expect, it, onTestFinished, vi } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
 import { checkClaims } from "../../../src/check/check-claims.js";
 import type { CheckOptions, InternalOptions } from "../../../src/check/options.js";
-import { busyWaitVariant } from "../../../src/doubts/busy-waits/tla/doubt.js";
-import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
+import { present } from "../../../src/core/base/present.js";
+import { check } from "../../../src/features/assembly/check.js";
+import { type CompileTlaOptions, compileTla } from "../../../src/features/assembly/tla/index.js";
+import { busyWaitVariant } from "../../../src/features/doubts/busy-waits/tla/doubt.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";

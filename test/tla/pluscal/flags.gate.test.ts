@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
 import { CHECKS } from "../../../src/check/decide/checks.js";
 import { decide } from "../../../src/check/decide/decide.js";
-import { compileTla, type PlusCalOptions, rewriteModule } from "../../../src/languages/tla/index.js";
+import { present } from "../../../src/core/base/present.js";
+import { check } from "../../../src/features/assembly/check.js";
+import { compileTla, type PlusCalOptions, rewriteModule } from "../../../src/features/assembly/tla/index.js";
 
 const SINGLE = "variable n = 0; { while (n < 2) n := n + 1 }";
 const SEVERAL = "variable n = 0; process (P \\in 1..2) { a: n := n + 1 }";

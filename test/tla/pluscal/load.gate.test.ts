@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import type { Source, Span } from "../../../src/base/source.js";
+import { listCaveats } from "../../../src/check/report/verdict/headline.js";
 import { runPcal } from "../../../src/cli/pcal/run.js";
+import type { Source, Span } from "../../../src/core/base/source.js";
+import { type CompileTlaOptions, compileTla } from "../../../src/features/assembly/tla/index.js";
 import { check } from "../../../src/index.js";
-import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
 import { loadRun, saveRun } from "../../../src/node/saved-run.js";
 import { compileTlaInput } from "../../../src/node/tla-files.js";
-import { listCaveats } from "../../../src/report/verdict/headline.js";
 import { rewriteModule } from "../../../src/tla/pluscal/rewrite.js";
 import { temporaryFolder } from "../../support/files.js";
 

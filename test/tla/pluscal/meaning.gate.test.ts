@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { compileTla, rewriteModule } from "../../../src/features/assembly/tla/index.js";
 import { check } from "../../../src/index.js";
-import { compileTla, rewriteModule } from "../../../src/languages/tla/index.js";
 import { byGroup } from "../../support/remarks.js";
 
 /* Algorithms that `pcal.trans` translates wrongly, or to invalid TLA+, beside similar ones that it translates well. */

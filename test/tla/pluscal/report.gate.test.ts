@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
+import { compileTla } from "../../../src/features/assembly/tla/index.js";
 import { check, createStepper, formatReport } from "../../../src/index.js";
-import { compileTla } from "../../../src/languages/tla/index.js";
 import { rewriteModule } from "../../../src/tla/pluscal/rewrite.js";
 
 const LOCK = `---- MODULE Lock ----

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { Unsupported } from "../../../src/engine/abi/unsupported.js";
+import { Unsupported } from "../../../src/core/contracts/language/unsupported.js";
 import { costlyConstants } from "../../../src/tla/evaluate/costly-constants.js";
 import { CODES, type Code, checkForced, checkSwitched } from "../../check/lowered/both.js";
 import { comparable, RULES_OF_TLC } from "../packed/modules.js";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
-import { compileTla } from "../../../src/languages/tla/index.js";
+import { present } from "../../../src/core/base/present.js";
+import { check } from "../../../src/features/assembly/check.js";
+import { compileTla } from "../../../src/features/assembly/tla/index.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 import type { RandomModel } from "../temporal/random-temporal.js";
 import { randomTwins } from "./modules.js";

@@ -1,4 +1,4 @@
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
 import { oneOf, type Random, seeded } from "../../support/mutations.js";
 import { moduleText } from "../modules/support.js";
 import type { RandomModel } from "../temporal/random-temporal.js";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Location } from "../../../src/base/editor/protocol.js";
+import type { Location } from "../../../src/core/base/editor/protocol.js";
 import { rewriteModule } from "../../../src/tla/pluscal/rewrite.js";
 import { TlaService } from "../../../src/tla/service/service.js";
 import { positionOf } from "../../support/editor.js";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { Diagnostic } from "../../../src/base/diagnostic.js";
-import { limits } from "../../../src/base/limits.js";
+import type { Diagnostic } from "../../../src/core/base/diagnostic.js";
+import { limits } from "../../../src/core/base/limits.js";
 import { parseConfig } from "../../../src/tla/syntax/config.js";
 import { SPELLINGS } from "../../../src/tla/syntax/operators.js";
 import { parseExpression, parseModules } from "../../../src/tla/syntax/parse.js";

@@ -1,4 +1,4 @@
-import type { Diagnostic } from "../../../src/base/diagnostic.js";
+import type { Diagnostic } from "../../../src/core/base/diagnostic.js";
 import { parseExpression } from "../../../src/tla/syntax/parse.js";
 
 /** Prints a tree as nested lists, without spans, flags that are off and absent parts. */

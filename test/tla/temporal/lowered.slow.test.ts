@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
-import type { Outline } from "../../../src/engine/outline.js";
+import { present } from "../../../src/core/base/present.js";
+import type { Outline } from "../../../src/core/contracts/outline.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { Actors } from "../../../src/tla/temporal/actors.js";
 import { Atoms } from "../../../src/tla/temporal/atoms.js";
 import { CODES, type Code } from "../../check/lowered/both.js";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { listRemarks } from "../../../src/engine/remark.js";
-import type { CheckResult } from "../../../src/engine/result.js";
+import { listRemarks } from "../../../src/core/contracts/remark.js";
+import type { CheckResult } from "../../../src/core/contracts/result.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { checkSwitched } from "../../check/lowered/both.js";
 import { byGroup } from "../../support/remarks.js";
 import { useSmallBatches } from "../../support/small-batches.js";

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { check } from "../../../src/agenda/check.js";
 import type { Profile } from "../../../src/check/outcome/profile.js";
 import { TemporalClaims } from "../../../src/check/temporal/claims.js";
+import { check } from "../../../src/features/assembly/check.js";
 import { modelOf } from "../packed/modules.js";
 
 afterEach(() => {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
+import { compileTla } from "../../../src/features/assembly/tla/index.js";
 import { check } from "../../../src/index.js";
-import { compileTla } from "../../../src/languages/tla/index.js";
 import { diskIfForced } from "../../support/forced-archive.js";
 import { byGroup } from "../../support/remarks.js";
 import { randomTemporalModel } from "./random-temporal.js";

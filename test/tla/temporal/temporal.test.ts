@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
+import { type CompileTlaOptions, compileTla } from "../../../src/features/assembly/tla/index.js";
 import { type CheckOptions, check } from "../../../src/index.js";
-import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
 import type { TlaModel } from "../../../src/tla/engine/model.js";
 import { isTautologyForTlc, tlcStatusOfViolation } from "../../../src/tla/temporal/tlc-status.js";
 import { byGroup } from "../../support/remarks.js";

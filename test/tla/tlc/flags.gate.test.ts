@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { runTlc } from "../../../src/cli/tlc/run.js";
-import { useLanguage } from "../../../src/report/values.js";
+import { useLanguage } from "../../../src/core/report/values.js";
 import { temporaryFolder } from "../../support/files.js";
 
 /* The flags that add to a model, and what Java takes from the environment. The expected values are those of TLC. */

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { runTlc } from "../../../src/cli/tlc/run.js";
-import { useLanguage } from "../../../src/report/values.js";
+import { useLanguage } from "../../../src/core/report/values.js";
 import { temporaryFolder } from "../../support/files.js";
 
 const DEPTH_FIRST = "-Dtlc2.tool.queue.IStateQueue=StateDeque";

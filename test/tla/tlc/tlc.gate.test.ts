@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, describe, expect, test } from "vitest";
 import { runTlc } from "../../../src/cli/tlc/run.js";
-import { useLanguage } from "../../../src/report/values.js";
+import { useLanguage } from "../../../src/core/report/values.js";
 import { useSmallBatches } from "../../support/small-batches.js";
 
 useSmallBatches();

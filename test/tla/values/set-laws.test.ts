@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { compileTla } from "../../../src/languages/tla/index.js";
+import { compileTla } from "../../../src/features/assembly/tla/index.js";
 
 /* A set has many forms, and operators have a shortcut for many pairs of them. Each agrees with plain listing. */
 

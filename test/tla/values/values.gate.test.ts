@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { createStore, share } from "../../../src/engine/abi/node-store.js";
+import { createStore, share } from "../../../src/speed/abi/node-store.js";
 import * as v from "../../../src/tla/values/index.js";
 import { farHeap } from "../far-heap.js";
 

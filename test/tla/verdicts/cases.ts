@@ -1,4 +1,4 @@
-import type { CheckResult } from "../../../src/engine/result.js";
+import type { CheckResult } from "../../../src/core/contracts/result.js";
 
 /** A module with the variable `x`, and the verdict of `check`. */
 export interface VerdictCase {

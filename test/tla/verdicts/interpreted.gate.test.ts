@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { compileTla } from "../../../src/languages/tla/index.js";
+import { check } from "../../../src/features/assembly/check.js";
+import { compileTla } from "../../../src/features/assembly/tla/index.js";
 import { ACCEPTED, INFINITE_VALUES, INSTANCES, MODULES, moduleText, rootText, verdictOf } from "./cases.js";
 import { EFFECTS } from "./effect-cases.js";
 

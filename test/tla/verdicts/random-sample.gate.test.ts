@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
-import { compileTla } from "../../../src/languages/tla/index.js";
-import { plain } from "../../../src/report/style.js";
+import { present } from "../../../src/core/base/present.js";
+import { plain } from "../../../src/core/report/style.js";
+import { check } from "../../../src/features/assembly/check.js";
+import { compileTla } from "../../../src/features/assembly/tla/index.js";
 import { byGroup } from "../../support/remarks.js";
 import { formatHeadline } from "../../support/reports.js";
 import { useSmallBatches } from "../../support/small-batches.js";

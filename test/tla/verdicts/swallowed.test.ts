@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { present } from "../../../src/base/present.js";
+import { present } from "../../../src/core/base/present.js";
+import { compileTla } from "../../../src/features/assembly/tla/index.js";
 import { type CheckOptions, check } from "../../../src/index.js";
-import { compileTla } from "../../../src/languages/tla/index.js";
 import { byGroup } from "../../support/remarks.js";
 
 const { raw } = String;

@@ -1,11 +1,11 @@
 import { describe, expect, test, vi } from "vitest";
-import { check } from "../../../src/agenda/check.js";
-import { present } from "../../../src/base/present.js";
 import type { CheckOptions } from "../../../src/check/options.js";
 import { simulate } from "../../../src/check/simulation/simulate.js";
-import { languageOf } from "../../../src/engine/abi/language.js";
-import { type CompileTlaOptions, compileTla } from "../../../src/languages/tla/index.js";
-import { plain } from "../../../src/report/style.js";
+import { present } from "../../../src/core/base/present.js";
+import { plain } from "../../../src/core/report/style.js";
+import { check } from "../../../src/features/assembly/check.js";
+import { type CompileTlaOptions, compileTla } from "../../../src/features/assembly/tla/index.js";
+import { languageOf } from "../../../src/speed/language.js";
 import { Evaluator } from "../../../src/tla/evaluate/index.js";
 import { Memo } from "../../../src/tla/memo/index.js";
 import { FALSE, TRUE } from "../../../src/tla/values/index.js";

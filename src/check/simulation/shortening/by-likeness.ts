@@ -1,23 +1,26 @@
-import { OutOfWork, withinUnits } from "../../../base/meter.js";
-import type { CompiledModel } from "../../../engine/abi/abi.js";
-import { languageOf } from "../../../engine/abi/language.js";
-import type { Atom } from "../../../engine/abi/parts.js";
-import { asUnsupported } from "../../../engine/abi/unsupported.js";
-import type { Draw } from "../../../engine/draws.js";
-import type { Engine } from "../../../engine/engine.js";
-import type { Outline } from "../../../engine/outline.js";
-import type { TimeSliced } from "../../../engine/time-slices.js";
-import { Ground, type Stop } from "../../../search/rarity/ground.js";
-import { Shortener } from "../../../search/rarity/shorten.js";
-import { walkerIfSupported } from "../../../search/walk/compiled-walker.js";
-import { InterpretedWalker } from "../../../search/walk/interpreted-walker.js";
-import { expandUntilCertain } from "../../../search/walk/random-walk.js";
-import { walkCode } from "../../../search/walk/walk-code.js";
+import { OutOfWork, withinUnits } from "../../../core/base/meter.js";
+import type { Draw } from "../../../core/contracts/draws.js";
+import type { Engine } from "../../../core/contracts/engine.js";
+import { asUnsupported } from "../../../core/contracts/language/unsupported.js";
+import type { Outline } from "../../../core/contracts/outline.js";
+import type { Atom } from "../../../core/contracts/spec-parts.js";
+import type { TimeSliced } from "../../../core/contracts/time-slices.js";
+import type { CompiledModel } from "../../../speed/abi/abi.js";
+import { languageOf } from "../../../speed/language.js";
+import { walkerIfSupported } from "../../../speed/search/walk/compiled-walker.js";
+import { InterpretedWalker } from "../../../speed/search/walk/interpreted-walker.js";
+import { Ground, type Stop } from "../../../speed/search/walk/likeness/ground.js";
+import { Shortener } from "../../../speed/search/walk/likeness/shorten.js";
+import { expandUntilCertain } from "../../../speed/search/walk/random-walk.js";
+import { walkCode } from "../../../speed/search/walk/walk-code.js";
 import type { Grace } from "./grace.js";
 
-/* Carries runs between compiled code and the interpreter, for search/rarity/. Only the interpreter makes a failure. */
+/*
+ * Carries runs between compiled code and the interpreter, for features/hunt/rarity/rounds/. Only the interpreter makes
+ * a failure.
+ */
 
-/** The iterations of loops, and the units of base/meter.ts, in one piece of work. More end it with an error. */
+/** The iterations of loops, and the units of core/base/meter.ts, in one piece of work. More end it with an error. */
 export const STEP_LIMITS = { iterations: 1 << 26, units: 1 << 23 };
 
 /** The seconds of grace after which the trials end. */

@@ -1,4 +1,4 @@
-import type { Signal, TimeSliced } from "../../../engine/time-slices.js";
+import type { Signal, TimeSliced } from "../../../core/contracts/time-slices.js";
 
 /** The time that work may still take after an interrupt or the time limit. Before these, it has no limit. */
 export class Grace {

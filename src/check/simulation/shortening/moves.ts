@@ -1,12 +1,12 @@
-import { meter } from "../../../base/meter.js";
-import { type Datum, partsOf } from "../../../engine/datum.js";
-import { type Draw, PLAIN_DRAW, withDraw } from "../../../engine/draws.js";
-import type { Engine } from "../../../engine/engine.js";
-import type { MessageEvent, TraceStep } from "../../../engine/result.js";
-import type { TimeSliced } from "../../../engine/time-slices.js";
-import { findStep } from "../../../search/orbit-system.js";
-import { type Identity, NOWHERE, VisitedSet } from "../../../search/visited-set.js";
-import type { WalkState } from "../../../search/walk/interpreted-walker.js";
+import { meter } from "../../../core/base/meter.js";
+import { type Datum, partsOf } from "../../../core/contracts/datum.js";
+import { type Draw, PLAIN_DRAW, withDraw } from "../../../core/contracts/draws.js";
+import type { Engine } from "../../../core/contracts/engine.js";
+import type { MessageEvent, TraceStep } from "../../../core/contracts/result.js";
+import type { TimeSliced } from "../../../core/contracts/time-slices.js";
+import { type Identity, NOWHERE, VisitedSet } from "../../../core/search/visited-set.js";
+import { findStep } from "../../../speed/search/orbit-system.js";
+import type { WalkState } from "../../../speed/search/walk/interpreted-walker.js";
 
 /*
  * Describes steps in terms that also apply to other states. An element of a set counts as a message from the step that

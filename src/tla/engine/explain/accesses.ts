@@ -1,6 +1,6 @@
-import type { Datum } from "../../../engine/datum.js";
-import type { Explanation } from "../../../engine/result.js";
-import type { Access } from "../../../engine/step-code.js";
+import type { Datum } from "../../../core/contracts/datum.js";
+import type { Explanation } from "../../../core/contracts/result.js";
+import type { Access } from "../../../core/contracts/step-code.js";
 import type { Binder, Expr, ExprNode } from "../../core.js";
 import {
   bindersOf,

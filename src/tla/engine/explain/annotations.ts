@@ -1,4 +1,4 @@
-import type { Source } from "../../../base/source.js";
+import type { Source } from "../../../core/base/source.js";
 import type { Declaration } from "../../core.js";
 
 /*

@@ -1,4 +1,4 @@
-import { isNameOfData } from "../../../base/words.js";
+import { isNameOfData } from "../../../core/base/words.js";
 import type { Binder, Expr } from "../../core.js";
 import { childrenOf, type Evaluator } from "../../evaluate/index.js";
 import type { NamedAction } from "../actions.js";

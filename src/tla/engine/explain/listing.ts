@@ -1,5 +1,5 @@
-import { cover, type Span } from "../../../base/source.js";
-import type { Listing } from "../../../engine/step-code.js";
+import { cover, type Span } from "../../../core/base/source.js";
+import type { Listing } from "../../../core/contracts/step-code.js";
 import { findLabels } from "../../pluscal/labels.js";
 import { allStatements, type Statement } from "../../pluscal/tree.js";
 import type { TlaModel } from "../model.js";

@@ -1,5 +1,5 @@
 /* Explains errors and blocked branches by what the branch did before. The evaluator must have its values. */
-import type { Fault } from "../../../engine/transition-system.js";
+import type { Fault } from "../../../core/contracts/transition-system.js";
 import { type Evaluator, part, type Term } from "../../evaluate/index.js";
 import { truthOf } from "./parts.js";
 import { decidingParts } from "./predicate.js";

@@ -1,9 +1,9 @@
-import { CallError } from "../../../base/call-error.js";
-import { isStackOverflow } from "../../../base/limits.js";
-import type { Datum } from "../../../engine/datum.js";
-import { notationOf } from "../../../engine/notation.js";
-import type { NamedValue } from "../../../engine/result.js";
-import { EvaluationFault, type Part } from "../../../engine/transition-system.js";
+import { CallError } from "../../../core/base/call-error.js";
+import { isStackOverflow } from "../../../core/base/limits.js";
+import type { Datum } from "../../../core/contracts/datum.js";
+import { notationOf } from "../../../core/contracts/notation.js";
+import type { NamedValue } from "../../../core/contracts/result.js";
+import { EvaluationFault, type Part } from "../../../core/contracts/transition-system.js";
 import type { Expr, Parameter } from "../../core.js";
 import { bindersOf, childrenOf, type Evaluator, Level, part, setsOf, type Term } from "../../evaluate/index.js";
 import { toDatum, type Value, ValueError } from "../../values/index.js";

@@ -1,6 +1,6 @@
-import type { IsPassed } from "../../../engine/engine.js";
-import type { Explanation } from "../../../engine/result.js";
-import type { Part } from "../../../engine/transition-system.js";
+import type { IsPassed } from "../../../core/contracts/engine.js";
+import type { Explanation } from "../../../core/contracts/result.js";
+import type { Part } from "../../../core/contracts/transition-system.js";
 import type { Expr, ExprNode } from "../../core.js";
 import { type Evaluator, Level, part, setsOf, type Term } from "../../evaluate/index.js";
 import { type Binding, type Conjunct, calledDefinition, MAX_DEPTH, unfolded } from "../terms.js";

@@ -1,7 +1,7 @@
-import { type Remark, subjectOf } from "../../../engine/remark.js";
-import type { AlgorithmProcess, FaultResult, TraceStep, TraceVariable, Wait } from "../../../engine/result.js";
-import type { ProcessPosition } from "../../../engine/step-code.js";
-import type { Part } from "../../../engine/transition-system.js";
+import { type Remark, subjectOf } from "../../../core/contracts/remark.js";
+import type { AlgorithmProcess, FaultResult, TraceStep, TraceVariable, Wait } from "../../../core/contracts/result.js";
+import type { ProcessPosition } from "../../../core/contracts/step-code.js";
+import type { Part } from "../../../core/contracts/transition-system.js";
 import type { Expr } from "../../core.js";
 import { part } from "../../evaluate/index.js";
 import { isProcessSet, localsOf } from "../../pluscal/declarations.js";

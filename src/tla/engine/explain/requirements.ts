@@ -1,4 +1,4 @@
-import { FAR, gapBetween, type Requirement } from "../../../engine/nearest-first.js";
+import { FAR, gapBetween, type Requirement } from "../../../core/contracts/nearest-first.js";
 import { Level, reachedBy, reachedFrom, type Term } from "../../evaluate/index.js";
 import { mayBeEndless } from "../vacuity/endless.js";
 import { attempt, datumOf } from "./parts.js";

@@ -1,8 +1,8 @@
-import type { Datum } from "../../../engine/datum.js";
-import { isFieldName, notationOf } from "../../../engine/notation.js";
-import type { TraceStep } from "../../../engine/result.js";
-import { recordAccesses, type WordedAccess } from "../../../engine/step-accesses.js";
-import type { Access } from "../../../engine/step-code.js";
+import type { Datum } from "../../../core/contracts/datum.js";
+import { isFieldName, notationOf } from "../../../core/contracts/notation.js";
+import type { TraceStep } from "../../../core/contracts/result.js";
+import { recordAccesses, type WordedAccess } from "../../../core/contracts/step-accesses.js";
+import type { Access } from "../../../core/contracts/step-code.js";
 import { apply, fromDatum, kindOf, textOf, toDatum, tupleLength, type Value } from "../../values/index.js";
 import type { Machine } from "../machine.js";
 import { attempt } from "./parts.js";

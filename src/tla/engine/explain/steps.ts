@@ -1,9 +1,9 @@
-import { present } from "../../../base/present.js";
-import { lineAt } from "../../../base/sources/locate.js";
-import { BlockedBranches, type Needs } from "../../../engine/nearest-first.js";
-import type { TraceStep, Wait } from "../../../engine/result.js";
-import type { BlockedBranch, ExecutedBranch } from "../../../engine/step-code.js";
-import type { Fault } from "../../../engine/transition-system.js";
+import { present } from "../../../core/base/present.js";
+import { lineAt } from "../../../core/base/sources/locate.js";
+import { BlockedBranches, type Needs } from "../../../core/contracts/nearest-first.js";
+import type { TraceStep, Wait } from "../../../core/contracts/result.js";
+import type { BlockedBranch, ExecutedBranch } from "../../../core/contracts/step-code.js";
+import type { Fault } from "../../../core/contracts/transition-system.js";
 import { Level, reachedFrom, type Term } from "../../evaluate/index.js";
 import { executedFrom } from "../../pluscal/labels.js";
 import { type NamedAction, wholeSpan } from "../actions.js";

@@ -1,6 +1,6 @@
-import { CallError } from "../../../base/call-error.js";
-import { unlessThrown } from "../../../base/unless-thrown.js";
-import { EvaluationFault } from "../../../engine/transition-system.js";
+import { CallError } from "../../../core/base/call-error.js";
+import { unlessThrown } from "../../../core/base/unless-thrown.js";
+import { EvaluationFault } from "../../../core/contracts/transition-system.js";
 import type { Declaration, Expr, ExprNode, Name } from "../../core.js";
 import { type Evaluator, Level, part, setsOf, type Term } from "../../evaluate/index.js";
 import { enumerators } from "../../evaluate/walks/enumerators.js";

@@ -1,5 +1,5 @@
-import type { Datum } from "../../../engine/datum.js";
-import type { NamedValue } from "../../../engine/result.js";
+import type { Datum } from "../../../core/contracts/datum.js";
+import type { NamedValue } from "../../../core/contracts/result.js";
 import type { Expr, ExprNode } from "../../core.js";
 import { Level, setsOf } from "../../evaluate/index.js";
 import { attempt, namedValues } from "./parts.js";

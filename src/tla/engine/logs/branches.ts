@@ -1,6 +1,6 @@
-import { present } from "../../../base/present.js";
-import { lineAt } from "../../../base/sources/locate.js";
-import type { FalseConjunct } from "../../../engine/rejection.js";
+import { present } from "../../../core/base/present.js";
+import { lineAt } from "../../../core/base/sources/locate.js";
+import type { FalseConjunct } from "../../../core/contracts/rejection.js";
 import type { Expr } from "../../core.js";
 import type { Scope, Term } from "../../evaluate/index.js";
 import { libraryNames } from "../../library/index.js";

@@ -6,7 +6,7 @@
  * have, and the sets grow to a fixed point. The constructs below pass values on without depending on their contents.
  * Any other use reads all numbers inside a value, as a comparison, an assignment to a variable or `CHOOSE` does.
  */
-import type { Diagnostic } from "../../../base/diagnostic.js";
+import type { Diagnostic } from "../../../core/base/diagnostic.js";
 import type { Binder, Expr, ExprNode, Name, Spec } from "../../core.js";
 import {
   accessOf,

@@ -1,5 +1,5 @@
-import type { EndedSearch } from "../../../engine/engine.js";
-import type { CheckResult } from "../../../engine/result.js";
+import type { EndedSearch } from "../../../core/contracts/engine.js";
+import type { CheckResult } from "../../../core/contracts/result.js";
 import type { Machine } from "../machine.js";
 import { load, type State } from "../state.js";
 import { endingsOf, TlaSystem } from "../system.js";

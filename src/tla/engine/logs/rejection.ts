@@ -1,9 +1,9 @@
-import { present } from "../../../base/present.js";
-import type { EndedSearch } from "../../../engine/engine.js";
-import { NO_PLACE } from "../../../engine/note.js";
-import type { LogRejection } from "../../../engine/rejection.js";
-import { type Remark, remarkOn } from "../../../engine/remark.js";
-import type { CheckResult, ClaimResult, FaultResult } from "../../../engine/result.js";
+import { present } from "../../../core/base/present.js";
+import type { EndedSearch } from "../../../core/contracts/engine.js";
+import { NO_PLACE } from "../../../core/contracts/note.js";
+import type { LogRejection } from "../../../core/contracts/rejection.js";
+import { type Remark, remarkOn } from "../../../core/contracts/remark.js";
+import type { CheckResult, ClaimResult, FaultResult } from "../../../core/contracts/result.js";
 import { reachedBy, type Term } from "../../evaluate/index.js";
 import { fromDatum, toDatum } from "../../values/index.js";
 import type { Machine } from "../machine.js";

@@ -1,5 +1,5 @@
-import type { ArmSet } from "../../../engine/arms.js";
-import { type Gap, gapsOfWarnings } from "../../../engine/remarks/gap.js";
+import type { ArmSet } from "../../../core/contracts/arms.js";
+import { type Gap, gapsOfWarnings } from "../../../core/contracts/remarks/gap.js";
 import type { Spec } from "../../core.js";
 import { lateAccess } from "../data.js";
 import { changedNumbersRead } from "../logs/changed-numbers.js";

@@ -1,13 +1,13 @@
-import { type ArmSet, hasArm } from "../../../engine/arms.js";
-import { listRemarks, type Remark, remarkOn } from "../../../engine/remark.js";
-import type { CheckResult } from "../../../engine/result.js";
+import { type ArmSet, hasArm } from "../../../core/contracts/arms.js";
+import { listRemarks, type Remark, remarkOn } from "../../../core/contracts/remark.js";
+import type { CheckResult } from "../../../core/contracts/result.js";
 import type { Expr, Named, Spec } from "../../core.js";
 import { bodyOf, type Evaluator, nativeNameOf, reachedBy, reachedFrom, searchedIn } from "../../evaluate/index.js";
 import { ConstantDefinitions, isDraw } from "./samples.js";
 
 /**
- * Records which calls have drawn one of several values. Those of the search have a bit after the arms (engine/arms.ts),
- * so that threads, checkpoints and clusters keep them.
+ * Records which calls have drawn one of several values. Those of the search have a bit after the arms
+ * (core/contracts/arms.ts), so that threads, checkpoints and clusters keep them.
  */
 export class RandomCalls {
   /** The offsets of the calls that have drawn in this machine. */

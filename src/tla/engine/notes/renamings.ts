@@ -1,4 +1,4 @@
-import { asMisreading, type Diagnostic } from "../../../base/diagnostic.js";
+import { asMisreading, type Diagnostic } from "../../../core/base/diagnostic.js";
 import type { Spec } from "../../core.js";
 import { reachedBy, searchedIn } from "../../evaluate/index.js";
 

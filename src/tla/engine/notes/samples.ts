@@ -1,6 +1,6 @@
-import { closureOf } from "../../../base/closure.js";
-import { locationOf } from "../../../base/module-location.js";
-import type { Gap } from "../../../engine/remarks/gap.js";
+import { closureOf } from "../../../core/base/closure.js";
+import { locationOf } from "../../../core/base/module-location.js";
+import type { Gap } from "../../../core/contracts/remarks/gap.js";
 import type { Definition, Expr, Name, Named, Spec } from "../../core.js";
 import { bodyOf, childrenOf, expressionsOf, nativeNameOf, reachedFrom } from "../../evaluate/index.js";
 

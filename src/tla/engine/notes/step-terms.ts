@@ -1,4 +1,4 @@
-import type { StepTerms, TermKind } from "../../../engine/language.js";
+import type { StepTerms, TermKind } from "../../../core/contracts/language.js";
 import type { Expr, Parameter, Spec } from "../../core.js";
 import {
   bindersOf,

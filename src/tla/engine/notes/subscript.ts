@@ -1,4 +1,4 @@
-import { asMisreading, type Diagnostic, joinCode } from "../../../base/diagnostic.js";
+import { asMisreading, type Diagnostic, joinCode } from "../../../core/base/diagnostic.js";
 import type { Declaration } from "../../core.js";
 import { childTermsOf } from "../../evaluate/children.js";
 import { is, part, type Term, variableOf } from "../../evaluate/index.js";

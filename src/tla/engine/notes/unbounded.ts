@@ -1,5 +1,5 @@
-import { closureOf } from "../../../base/closure.js";
-import type { Comparison } from "../../../engine/language.js";
+import { closureOf } from "../../../core/base/closure.js";
+import type { Comparison } from "../../../core/contracts/language.js";
 import type { Declaration, Expr, Spec } from "../../core.js";
 import { bodyOf, reachedBy, reachedFrom, variableOf } from "../../evaluate/index.js";
 import { restrictionOf, writtenConjuncts } from "./conjuncts.js";

@@ -1,8 +1,8 @@
-import { leastEnough } from "../../../base/bounds.js";
-import { present } from "../../../base/present.js";
-import { isSwitchedOff } from "../../../base/shortcuts.js";
-import type { Engine, NumberedStates } from "../../../engine/engine.js";
-import { SearchCounters } from "../../../engine/search-counters.js";
+import { leastEnough } from "../../../core/base/bounds.js";
+import { present } from "../../../core/base/present.js";
+import { isSwitchedOff } from "../../../core/base/shortcuts.js";
+import type { Engine, NumberedStates } from "../../../core/contracts/engine.js";
+import { SearchCounters } from "../../../core/contracts/search-counters.js";
 import type { Named } from "../../core.js";
 import { expressionsOf, nativeNameOf, reachedBy } from "../../evaluate/index.js";
 import { UNREAD_WRITE } from "../../library/index.js";
@@ -142,7 +142,7 @@ function newBranchesOf(states: NumberedStates, from: number | undefined): Readon
   return branches;
 }
 
-/** Evaluates what search/breadth-first.ts does for one state, or for `Init`, in the same order. */
+/** Evaluates what core/search/breadth-first.ts does for one state, or for `Init`, in the same order. */
 function expandAsSearch(system: System, before: State | undefined, newBranches: ReadonlySet<number>): void {
   let branch = 0;
   const visit = (state: State): boolean => {

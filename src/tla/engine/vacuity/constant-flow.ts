@@ -1,4 +1,4 @@
-import { catchFault } from "../../../engine/transition-system.js";
+import { catchFault } from "../../../core/contracts/transition-system.js";
 import type { Expr } from "../../core.js";
 import { Cell } from "../../evaluate/context.js";
 import { armsOf, type Evaluator, guardsOf, is, part, type Term, type TermOf } from "../../evaluate/index.js";

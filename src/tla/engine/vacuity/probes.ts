@@ -1,13 +1,13 @@
-import { present } from "../../../base/present.js";
-import { hasArm } from "../../../engine/arms.js";
-import { resultOrFault } from "../../../engine/transition-system.js";
+import { present } from "../../../core/base/present.js";
+import { hasArm } from "../../../core/contracts/arms.js";
+import { resultOrFault } from "../../../core/contracts/transition-system.js";
 import type { Machine, Predicate } from "../machine.js";
 import type { Premise } from "./requirements.js";
 
 /*
- * Finds out which premises of claims a search meets. Each has a bit after those of the arms (engine/arms.ts), so that
- * workers, checkpoints and cluster jobs join them. A probe runs only until its premise is met, and only once the outer
- * ones are.
+ * Finds out which premises of claims a search meets. Each has a bit after those of the arms (core/contracts/arms.ts),
+ * so that workers, checkpoints and cluster jobs join them. A probe runs only until its premise is met, and only once
+ * the outer ones are.
  */
 
 export function armOf(premise: Premise, { firstPremiseArm }: Machine): number {

@@ -1,4 +1,4 @@
-import { present } from "../../../base/present.js";
+import { present } from "../../../core/base/present.js";
 import type { Definition, Expr, ExprNode } from "../../core.js";
 import { armsOf, type Evaluator, is, Level, part, type Term, type TermOf } from "../../evaluate/index.js";
 import { definitionOf } from "../../evaluate/unfold.js";

@@ -1,9 +1,9 @@
-import { listAcceptedBounds } from "../../../base/config-expectations.js";
-import type { Span } from "../../../base/source.js";
-import { findingOn } from "../../../engine/finding.js";
-import type { InexactView } from "../../../engine/language.js";
-import { type Remark, remarkOn } from "../../../engine/remark.js";
-import type { Gap } from "../../../engine/remarks/gap.js";
+import { listAcceptedBounds } from "../../../core/base/config-expectations.js";
+import type { Span } from "../../../core/base/source.js";
+import { findingOn } from "../../../core/contracts/finding.js";
+import type { InexactView } from "../../../core/contracts/language.js";
+import { type Remark, remarkOn } from "../../../core/contracts/remark.js";
+import type { Gap } from "../../../core/contracts/remarks/gap.js";
 import type { Declaration, Expr, Named } from "../../core.js";
 import { childTermsOf } from "../../evaluate/children.js";
 import {

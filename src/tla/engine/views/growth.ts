@@ -1,4 +1,4 @@
-import { present } from "../../../base/present.js";
+import { present } from "../../../core/base/present.js";
 import type { Expr } from "../../core.js";
 import { childTermsOf } from "../../evaluate/children.js";
 import { Level, type Term } from "../../evaluate/index.js";

@@ -1,6 +1,6 @@
-import { closureOf } from "../../../base/closure.js";
-import { present } from "../../../base/present.js";
-import type { Span } from "../../../base/source.js";
+import { closureOf } from "../../../core/base/closure.js";
+import { present } from "../../../core/base/present.js";
+import type { Span } from "../../../core/base/source.js";
 import type { Declaration, Expr, ExprNode } from "../../core.js";
 import { childTermsOf } from "../../evaluate/children.js";
 import {

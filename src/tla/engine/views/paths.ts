@@ -1,6 +1,6 @@
-import { OutOfWork, withinUnits } from "../../../base/meter.js";
-import { unlessThrown } from "../../../base/unless-thrown.js";
-import { resultOrFault } from "../../../engine/transition-system.js";
+import { OutOfWork, withinUnits } from "../../../core/base/meter.js";
+import { unlessThrown } from "../../../core/base/unless-thrown.js";
+import { resultOrFault } from "../../../core/contracts/transition-system.js";
 import type { Declaration, Expr, Parameter } from "../../core.js";
 import { type Evaluator, is, part, type Term, variableOf } from "../../evaluate/index.js";
 import { type Heap, isStorable, type Value } from "../../values/index.js";

@@ -1,4 +1,4 @@
-import { closureOf } from "../../../base/closure.js";
+import { closureOf } from "../../../core/base/closure.js";
 import type { Expr, ExprNode, Update } from "../../core.js";
 import { childrenOf, isSameTree } from "../../evaluate/index.js";
 

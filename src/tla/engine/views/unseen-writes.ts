@@ -1,5 +1,5 @@
-import { present } from "../../../base/present.js";
-import { resultOrFault } from "../../../engine/transition-system.js";
+import { present } from "../../../core/base/present.js";
+import { resultOrFault } from "../../../core/contracts/transition-system.js";
 import type { Declaration } from "../../core.js";
 import type { Machine } from "../machine.js";
 import { load, type State } from "../state.js";

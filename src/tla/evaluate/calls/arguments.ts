@@ -1,5 +1,5 @@
-import { present } from "../../../base/present.js";
-import { EvaluationFault } from "../../../engine/transition-system.js";
+import { present } from "../../../core/base/present.js";
+import { EvaluationFault } from "../../../core/contracts/transition-system.js";
 import type { Expr } from "../../core.js";
 import { bindersOf, childrenOf, setsOf } from "../../expressions.js";
 import { cardinality, FALSE, type Heap, isExplicit, UNSET, type Value } from "../../values/index.js";

@@ -1,6 +1,6 @@
-import { isStackOverflow } from "../../../base/limits.js";
-import type { Span } from "../../../base/source.js";
-import { EvaluationFault } from "../../../engine/transition-system.js";
+import { isStackOverflow } from "../../../core/base/limits.js";
+import type { Span } from "../../../core/base/source.js";
+import { EvaluationFault } from "../../../core/contracts/transition-system.js";
 import type { Expr } from "../../core.js";
 import { armsOf, childrenOf, guardsOf } from "../../expressions.js";
 import {

@@ -1,4 +1,4 @@
-import { present } from "../../../base/present.js";
+import { present } from "../../../core/base/present.js";
 import type { Definition, Expr, Parameter } from "../../core.js";
 import { childrenOf, reachedFrom } from "../../expressions.js";
 import { Site } from "../../memo/index.js";

@@ -1,4 +1,4 @@
-import type { Span } from "../../../base/source.js";
+import type { Span } from "../../../core/base/source.js";
 import type { Declaration } from "../../core.js";
 import { isAboutNextState } from "../../expressions.js";
 import { traverse } from "../children.js";

@@ -1,5 +1,5 @@
-import { joinCode } from "../../../base/diagnostic.js";
-import type { Warning } from "../../../base/warning.js";
+import { joinCode } from "../../../core/base/diagnostic.js";
+import type { Warning } from "../../../core/base/warning.js";
 import { UNSET } from "../../values/index.js";
 import { traverse } from "../children.js";
 import { type Context, fault, type Step } from "../context.js";

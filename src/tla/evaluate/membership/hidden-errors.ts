@@ -1,4 +1,4 @@
-import { catchFault } from "../../../engine/transition-system.js";
+import { catchFault } from "../../../core/contracts/transition-system.js";
 import type { Expr } from "../../core.js";
 import { armsOf, childrenOf } from "../../expressions.js";
 import { forEach, isExplicit, type Kind, kindOf } from "../../values/index.js";

@@ -1,4 +1,4 @@
-import { catchFault } from "../../../engine/transition-system.js";
+import { catchFault } from "../../../core/contracts/transition-system.js";
 import type { Expr } from "../../core.js";
 import { reachedFrom } from "../../expressions.js";
 import { contains, forEachBriefly, isExplicit, isSubset, UNSET, type Value } from "../../values/index.js";

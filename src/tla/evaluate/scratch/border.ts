@@ -1,5 +1,5 @@
-import { present } from "../../../base/present.js";
-import { isSwitchedOff } from "../../../base/shortcuts.js";
+import { present } from "../../../core/base/present.js";
+import { isSwitchedOff } from "../../../core/base/shortcuts.js";
 import type { Declaration, Definition, Parameter } from "../../core.js";
 import { internWords, isNode, wordsOf } from "../../values/copy.js";
 import { NotInScratch } from "../../values/heap.js";

@@ -1,4 +1,4 @@
-import { isForced, isSwitchedOff } from "../../../base/shortcuts.js";
+import { isForced, isSwitchedOff } from "../../../core/base/shortcuts.js";
 import type { Heap } from "../../values/heap.js";
 
 /*

@@ -1,6 +1,6 @@
-import { present } from "../../../base/present.js";
-import { isSwitchedOff } from "../../../base/shortcuts.js";
-import { EvaluationFault } from "../../../engine/transition-system.js";
+import { present } from "../../../core/base/present.js";
+import { isSwitchedOff } from "../../../core/base/shortcuts.js";
+import { EvaluationFault } from "../../../core/contracts/transition-system.js";
 import { NotInScratch } from "../../values/heap.js";
 import { UNSET, type Value } from "../../values/index.js";
 import { type Compile, truth } from "../compile.js";

@@ -1,5 +1,5 @@
-import { isStackOverflow } from "../../../base/limits.js";
-import { isForced, isSwitchedOff } from "../../../base/shortcuts.js";
+import { isStackOverflow } from "../../../core/base/limits.js";
+import { isForced, isSwitchedOff } from "../../../core/base/shortcuts.js";
 import { type Heap, NotInScratch, OutOfCredit, UNIT_BYTES, UNIT_WORDS, UNLIMITED } from "../../values/heap.js";
 import { enumerators } from "../walks/enumerators.js";
 import { EarlyMoves } from "./early-moves.js";

@@ -1,4 +1,4 @@
-import { present } from "../../../base/present.js";
+import { present } from "../../../core/base/present.js";
 import { NotInScratch } from "../../values/heap.js";
 import { Heap, UNSET, type Value } from "../../values/index.js";
 import { UNASKED_WARNING } from "../calls/arguments.js";

@@ -1,6 +1,6 @@
-import { isStackOverflow } from "../../../base/limits.js";
-import { isSwitchedOff } from "../../../base/shortcuts.js";
-import { EvaluationFault } from "../../../engine/transition-system.js";
+import { isStackOverflow } from "../../../core/base/limits.js";
+import { isSwitchedOff } from "../../../core/base/shortcuts.js";
+import { EvaluationFault } from "../../../core/contracts/transition-system.js";
 import type { Declaration } from "../../core.js";
 import { OutOfCredit } from "../../values/heap.js";
 import { TRUE, UNSET } from "../../values/index.js";

@@ -1,4 +1,4 @@
-import { EvaluationFault } from "../../../engine/transition-system.js";
+import { EvaluationFault } from "../../../core/contracts/transition-system.js";
 import type { Value } from "../../values/index.js";
 import type { Cell, Runtime, Step, Test } from "../context.js";
 import { is, part, type Term } from "../scope.js";

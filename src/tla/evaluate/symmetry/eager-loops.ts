@@ -1,4 +1,4 @@
-import { EvaluationFault } from "../../../engine/transition-system.js";
+import { EvaluationFault } from "../../../core/contracts/transition-system.js";
 import { cardinality, isEnumerable, isExplicit, sizeOf, type Value, ValueError } from "../../values/index.js";
 import { countEvent, mayHaveModelValues } from "../asymmetry.js";
 import { loop } from "../binders.js";

@@ -1,5 +1,5 @@
-import { present } from "../../../base/present.js";
-import type { Span } from "../../../base/source.js";
+import { present } from "../../../core/base/present.js";
+import type { Span } from "../../../core/base/source.js";
 import type { Expr } from "../../core.js";
 import type { Native, Operator } from "../../library/index.js";
 import {

@@ -1,6 +1,6 @@
-import { isStackOverflow } from "../../../base/limits.js";
-import { isSwitchedOff } from "../../../base/shortcuts.js";
-import { EvaluationFault } from "../../../engine/transition-system.js";
+import { isStackOverflow } from "../../../core/base/limits.js";
+import { isSwitchedOff } from "../../../core/base/shortcuts.js";
+import { EvaluationFault } from "../../../core/contracts/transition-system.js";
 import type { Expr } from "../../core.js";
 import { OutOfCredit } from "../../values/heap.js";
 import { isEnumerable, isStorable, isTooLarge, sizeOf, UNSET, type Value } from "../../values/index.js";

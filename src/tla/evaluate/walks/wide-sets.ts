@@ -1,4 +1,4 @@
-import { type Draws, MAX_LISTED } from "../../../engine/draws.js";
+import { type Draws, MAX_LISTED } from "../../../core/contracts/draws.js";
 import type { Expr } from "../../core.js";
 import { cardinality, type Heap, randomElement, setOf, UNSET, type Value } from "../../values/index.js";
 import { elementNumbered } from "../../values/numbering.js";
@@ -10,7 +10,7 @@ import { resolve } from "../unfold.js";
 /** Sends a memoised action to its plain code, like any error. A kept result would repeat the values of one draw. */
 const NOT_MEMOISED = fault("limit", { start: 0, end: 0 }, "a draw is not memoised");
 
-/** Lets the choices of `Init` and `Next` draw from wide sets: see engine/draws.ts. */
+/** Lets the choices of `Init` and `Next` draw from wide sets: see core/contracts/draws.ts. */
 export class WideSets {
   /** Code that memoises reads this when it is compiled. */
   draws: Draws | undefined;

@@ -1,6 +1,6 @@
-import { type CallError, callError } from "../../../base/call-error.js";
-import { withCause } from "../../../base/cause.js";
-import type { Diagnostic } from "../../../base/diagnostic.js";
+import { type CallError, callError } from "../../../core/base/call-error.js";
+import { withCause } from "../../../core/base/cause.js";
+import type { Diagnostic } from "../../../core/base/diagnostic.js";
 
 /* The errors end the check without a verdict: they say nothing about the spec. */
 

@@ -1,4 +1,4 @@
-import { limits } from "../../../base/limits.js";
+import { limits } from "../../../core/base/limits.js";
 import { FALSE, fromInteger, functionFrom, TRUE, textOf, tupleOf, type Value } from "../../values/index.js";
 import { changedNumber, malformed } from "./errors.js";
 import type { PlaceKey } from "./number-places.js";

@@ -1,4 +1,4 @@
-import type { Diagnostic } from "../../../base/diagnostic.js";
+import type { Diagnostic } from "../../../core/base/diagnostic.js";
 
 /** The name of a field, or an index from 1. Undefined stands for any key, and for the elements of a set. */
 export type PlaceKey = string | number | undefined;

@@ -1,4 +1,4 @@
-import type { Diagnostic } from "../../../base/diagnostic.js";
+import type { Diagnostic } from "../../../core/base/diagnostic.js";
 import type { DataHost, SpecData, WriteMode } from "../../core.js";
 import { copyValue, fromString, type Heap, isStorable, tupleOf, type Value } from "../../values/index.js";
 import { missingFile, noHost, notRecorded } from "./errors.js";

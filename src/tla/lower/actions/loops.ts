@@ -1,6 +1,6 @@
-import type { Expr, Statement, Type } from "../../../typed/ir/ir.js";
-import { functionFrom } from "../../../typed/values/domain.js";
-import { product, setOfSorted, type Value } from "../../../typed/values/value.js";
+import type { Expr, Statement, Type } from "../../../core/model/ir.js";
+import { functionFrom } from "../../../core/model/values/domain.js";
+import { product, setOfSorted, type Value } from "../../../core/model/values/value.js";
 import { type Let, literal, type Names, typeOf, type Writer } from "../terms/index.js";
 import type { Picked } from "./picks.js";
 import { MAX_REQUIREMENTS, type Requirement, requirementsOf } from "./row-filter.js";

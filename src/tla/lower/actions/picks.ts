@@ -1,4 +1,4 @@
-import { present } from "../../../base/present.js";
+import { present } from "../../../core/base/present.js";
 import { kindOf, type Value } from "../../values/index.js";
 import { Observed } from "../shapes/observed.js";
 import { type Cell, encode, placeOf } from "../shapes/places.js";

@@ -1,5 +1,5 @@
-import { present } from "../../../base/present.js";
-import { Unsupported } from "../../../engine/abi/unsupported.js";
+import { present } from "../../../core/base/present.js";
+import { Unsupported } from "../../../core/contracts/language/unsupported.js";
 import { insideEnabled } from "../../evaluate/actions.js";
 import type { Arms } from "../../evaluate/arms.js";
 import { targetOf } from "../../evaluate/assignments.js";

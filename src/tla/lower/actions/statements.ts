@@ -1,5 +1,5 @@
-import { present } from "../../../base/present.js";
-import type { Expr, Statement } from "../../../typed/ir/ir.js";
+import { present } from "../../../core/base/present.js";
+import type { Expr, Statement } from "../../../core/model/ir.js";
 import type { Cell } from "../shapes/places.js";
 import { literal, type Names, NEVER, type Node, not, or, typeOf, type Writer } from "../terms/index.js";
 import { loopOver, type Table, useOf } from "./loops.js";

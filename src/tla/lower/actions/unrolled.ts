@@ -1,5 +1,5 @@
-import { present } from "../../../base/present.js";
-import { withSpan } from "../../../engine/abi/unsupported.js";
+import { present } from "../../../core/base/present.js";
+import { withSpan } from "../../../core/contracts/language/unsupported.js";
 import type { Machine } from "../../engine/machine.js";
 import type { Term } from "../../evaluate/index.js";
 import { Expressions, type Frame } from "../expressions/frame.js";

@@ -1,7 +1,7 @@
-import { OutOfWork, withinUnits } from "../../../base/meter.js";
-import { present } from "../../../base/present.js";
-import { unlessThrown } from "../../../base/unless-thrown.js";
-import { Unsupported } from "../../../engine/abi/unsupported.js";
+import { OutOfWork, withinUnits } from "../../../core/base/meter.js";
+import { present } from "../../../core/base/present.js";
+import { unlessThrown } from "../../../core/base/unless-thrown.js";
+import { Unsupported } from "../../../core/contracts/language/unsupported.js";
 import { part, type TermOf } from "../../evaluate/index.js";
 import { isLazy as staysLazy } from "../../evaluate/sets.js";
 import { nativeOf, UNREAD_WRITE } from "../../library/index.js";
@@ -17,7 +17,7 @@ import type { Frame } from "./frame.js";
 import { withValues } from "./keys.js";
 import { folded } from "./sets.js";
 
-/** The units of base/meter.ts for one row of a table. `Permutations` of nine values takes seconds. */
+/** The units of core/base/meter.ts for one row of a table. `Permutations` of nine values takes seconds. */
 const UNITS_OF_ROW = 1 << 17;
 
 function operator({ expr: { parameters, body }, scope }: TermOf<"lambda">, frame: Frame): Operator {

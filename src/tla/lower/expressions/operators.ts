@@ -1,4 +1,4 @@
-import { Unsupported } from "../../../engine/abi/unsupported.js";
+import { Unsupported } from "../../../core/contracts/language/unsupported.js";
 import type { Expr } from "../../core.js";
 import { withAllBranches } from "../../evaluate/choices.js";
 import { fieldsOf } from "../../evaluate/functions.js";

@@ -1,4 +1,4 @@
-import { Unsupported } from "../../../engine/abi/unsupported.js";
+import { Unsupported } from "../../../core/contracts/language/unsupported.js";
 import type { Expr } from "../../core.js";
 import { functionOf, isLazy, membersOf } from "../values/access.js";
 import type { Run } from "../values/run.js";

@@ -1,5 +1,5 @@
-import { present } from "../../../base/present.js";
-import { Unsupported } from "../../../engine/abi/unsupported.js";
+import { present } from "../../../core/base/present.js";
+import { Unsupported } from "../../../core/contracts/language/unsupported.js";
 import type { Expr } from "../../core.js";
 import { is, part, type Term, type TermOf } from "../../evaluate/index.js";
 import { sievedBy } from "../../evaluate/membership/hidden-errors.js";

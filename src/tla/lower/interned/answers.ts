@@ -1,10 +1,10 @@
-import { present } from "../../../base/present.js";
-import { unlessThrown } from "../../../base/unless-thrown.js";
-import { NODE_HEADER, WORD_COUNT } from "../../../engine/abi/heap-layout.js";
-import type { HostEvaluator, HostedInstance } from "../../../engine/abi/hosted.js";
-import { Unsupported } from "../../../engine/abi/unsupported.js";
-import { EvaluationFault } from "../../../engine/transition-system.js";
-import type { Memory } from "../../../wasm/memory.js";
+import { present } from "../../../core/base/present.js";
+import { unlessThrown } from "../../../core/base/unless-thrown.js";
+import { Unsupported } from "../../../core/contracts/language/unsupported.js";
+import { EvaluationFault } from "../../../core/contracts/transition-system.js";
+import { NODE_HEADER, WORD_COUNT } from "../../../speed/abi/heap-layout.js";
+import type { HostEvaluator, HostedInstance } from "../../../speed/abi/hosted.js";
+import type { Memory } from "../../../speed/wasm/memory.js";
 import type { Definition, Spec } from "../../core.js";
 import type { MachineOptions } from "../../engine/machine.js";
 import { value } from "../../evaluate/compile.js";

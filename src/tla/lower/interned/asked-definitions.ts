@@ -1,4 +1,4 @@
-import { TOO_LARGE, Unsupported } from "../../../engine/abi/unsupported.js";
+import { TOO_LARGE, Unsupported } from "../../../core/contracts/language/unsupported.js";
 import type { Definition } from "../../core.js";
 import type { MachineOptions } from "../../engine/machine.js";
 import { Cell } from "../../evaluate/context.js";

@@ -1,5 +1,5 @@
-import { present } from "../../../base/present.js";
-import type { Local } from "../../../wasm/function-builder.js";
+import { present } from "../../../core/base/present.js";
+import type { Local } from "../../../speed/wasm/function-builder.js";
 import type { Binder } from "../../core.js";
 import { part, type Scope, type Term, type TermOf } from "../../evaluate/index.js";
 import type { Frame } from "./frame.js";

@@ -1,9 +1,9 @@
-import { present } from "../../../base/present.js";
-import type { Nodes } from "../../../engine/abi/stored-layout.js";
-import { Unsupported } from "../../../engine/abi/unsupported.js";
-import type { WordValue } from "../../../engine/abi/value-tree.js";
-import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
-import type { Local } from "../../../wasm/function-builder.js";
+import { present } from "../../../core/base/present.js";
+import { Unsupported } from "../../../core/contracts/language/unsupported.js";
+import type { Nodes } from "../../../speed/abi/stored-layout.js";
+import type { WordValue } from "../../../speed/abi/value-tree.js";
+import type { ModuleContext } from "../../../speed/compiler/context/module-context.js";
+import type { Local } from "../../../speed/wasm/function-builder.js";
 import {
   domainOf,
   elementsOf,

@@ -1,5 +1,5 @@
-import { Unsupported } from "../../../engine/abi/unsupported.js";
-import type { Local } from "../../../wasm/function-builder.js";
+import { Unsupported } from "../../../core/contracts/language/unsupported.js";
+import type { Local } from "../../../speed/wasm/function-builder.js";
 import { elementsOf, type Heap, sizeOf as sizeOfConstant, type Value } from "../../values/index.js";
 import { operand } from "../../values/lazy-sets.js";
 import * as Tag from "../../values/nodes.js";

@@ -1,4 +1,4 @@
-import type { Local } from "../../../wasm/function-builder.js";
+import type { Local } from "../../../speed/wasm/function-builder.js";
 import { remembered } from "./runtime/caches.js";
 import { halt } from "./runtime/nodes.js";
 import {

@@ -1,6 +1,6 @@
-import { present } from "../../../base/present.js";
-import { Unsupported } from "../../../engine/abi/unsupported.js";
-import type { Local } from "../../../wasm/function-builder.js";
+import { present } from "../../../core/base/present.js";
+import { Unsupported } from "../../../core/contracts/language/unsupported.js";
+import type { Local } from "../../../speed/wasm/function-builder.js";
 import type { Expr, Update } from "../../core.js";
 import { withAllBranches } from "../../evaluate/choices.js";
 import type { Cell } from "../../evaluate/context.js";

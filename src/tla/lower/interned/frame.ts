@@ -1,8 +1,8 @@
-import { OutOfWork, withinUnits } from "../../../base/meter.js";
-import { present } from "../../../base/present.js";
-import { unlessThrown } from "../../../base/unless-thrown.js";
-import { TOO_LARGE, Unsupported, withSpan } from "../../../engine/abi/unsupported.js";
-import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
+import { OutOfWork, withinUnits } from "../../../core/base/meter.js";
+import { present } from "../../../core/base/present.js";
+import { unlessThrown } from "../../../core/base/unless-thrown.js";
+import { TOO_LARGE, Unsupported, withSpan } from "../../../core/contracts/language/unsupported.js";
+import type { ModuleContext } from "../../../speed/compiler/context/module-context.js";
 import type { Declaration, Expr } from "../../core.js";
 import { mayHaveModelValues } from "../../evaluate/asymmetry.js";
 import { UNASKED_WARNING } from "../../evaluate/calls/arguments.js";

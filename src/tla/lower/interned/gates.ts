@@ -1,8 +1,8 @@
-import { OutOfWork, withinUnits } from "../../../base/meter.js";
-import { present } from "../../../base/present.js";
-import { isSwitchedOff } from "../../../base/shortcuts.js";
-import { unlessThrown } from "../../../base/unless-thrown.js";
-import { Unsupported } from "../../../engine/abi/unsupported.js";
+import { OutOfWork, withinUnits } from "../../../core/base/meter.js";
+import { present } from "../../../core/base/present.js";
+import { isSwitchedOff } from "../../../core/base/shortcuts.js";
+import { unlessThrown } from "../../../core/base/unless-thrown.js";
+import { Unsupported } from "../../../core/contracts/language/unsupported.js";
 import type { Expr } from "../../core.js";
 import { traverse } from "../../evaluate/children.js";
 import { is, part, type Term } from "../../evaluate/index.js";

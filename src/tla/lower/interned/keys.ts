@@ -1,6 +1,6 @@
-import { MIN_KEYED_WORDS } from "../../../engine/abi/abi.js";
-import type { Nodes } from "../../../engine/abi/stored-layout.js";
-import { Unsupported } from "../../../engine/abi/unsupported.js";
+import { Unsupported } from "../../../core/contracts/language/unsupported.js";
+import { MIN_KEYED_WORDS } from "../../../speed/abi/abi.js";
+import type { Nodes } from "../../../speed/abi/stored-layout.js";
 import type { Machine } from "../../engine/machine.js";
 import type { Orbits } from "../../engine/orbits.js";
 import { type Leaf, leavesOf, mayListViews } from "../../engine/view.js";

@@ -1,6 +1,6 @@
-import { present } from "../../../base/present.js";
-import { Unsupported } from "../../../engine/abi/unsupported.js";
-import type { Local } from "../../../wasm/function-builder.js";
+import { present } from "../../../core/base/present.js";
+import { Unsupported } from "../../../core/contracts/language/unsupported.js";
+import type { Local } from "../../../speed/wasm/function-builder.js";
 import { isSymmetricNative } from "../../evaluate/asymmetry.js";
 import { is, part, type Scope, type TermOf } from "../../evaluate/index.js";
 import { isLazy } from "../../evaluate/sets.js";

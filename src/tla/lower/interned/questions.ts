@@ -1,7 +1,7 @@
-import { present } from "../../../base/present.js";
-import type { HostedCode } from "../../../engine/abi/hosted.js";
-import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
-import type { Callee, Local } from "../../../wasm/function-builder.js";
+import { present } from "../../../core/base/present.js";
+import type { HostedCode } from "../../../speed/abi/hosted.js";
+import type { ModuleContext } from "../../../speed/compiler/context/module-context.js";
+import type { Callee, Local } from "../../../speed/wasm/function-builder.js";
 import type { ExprNode, Spec } from "../../core.js";
 import type { MachineOptions } from "../../engine/machine.js";
 import type { AskedOperators } from "./answers.js";

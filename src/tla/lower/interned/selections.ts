@@ -1,6 +1,6 @@
-import { present } from "../../../base/present.js";
-import { isSwitchedOff } from "../../../base/shortcuts.js";
-import type { Local } from "../../../wasm/function-builder.js";
+import { present } from "../../../core/base/present.js";
+import { isSwitchedOff } from "../../../core/base/shortcuts.js";
+import type { Local } from "../../../speed/wasm/function-builder.js";
 import type { Cell } from "../../evaluate/context.js";
 import { Level, part, type Scope, type Term, type TermOf } from "../../evaluate/index.js";
 import { indicesIn } from "../../evaluate/unfold.js";

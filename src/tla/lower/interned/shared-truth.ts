@@ -1,4 +1,4 @@
-import { present } from "../../../base/present.js";
+import { present } from "../../../core/base/present.js";
 import type { Cell } from "../../evaluate/context.js";
 import type { Term } from "../../evaluate/index.js";
 import type { Binding } from "../../evaluate/scope.js";

@@ -1,5 +1,5 @@
-import { present } from "../../../base/present.js";
-import type { Callee, Local } from "../../../wasm/function-builder.js";
+import { present } from "../../../core/base/present.js";
+import type { Callee, Local } from "../../../speed/wasm/function-builder.js";
 import type { Machine } from "../../engine/machine.js";
 import { events, isInImage } from "./events.js";
 import type { Frame } from "./frame.js";

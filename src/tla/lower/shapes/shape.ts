@@ -1,4 +1,4 @@
-import type { Datum } from "../../../engine/datum.js";
+import type { Datum } from "../../../core/contracts/datum.js";
 import type { Value } from "../../values/index.js";
 
 /** The values that a variable, or a part of one, can hold in a lowered model. All lists are in the order of values. */

@@ -1,6 +1,6 @@
-import { present } from "../../../base/present.js";
-import type { Layout } from "../../../typed/compiler/layout/state-layout.js";
-import type { Code } from "../../../wasm/function-builder.js";
+import { present } from "../../../core/base/present.js";
+import type { Layout } from "../../../speed/compiler/layout/state-layout.js";
+import type { Code } from "../../../speed/wasm/function-builder.js";
 import type { Orbits } from "../../engine/orbits.js";
 import type { Value } from "../../values/index.js";
 import type { Cell, Place, PlaceEntry } from "../shapes/places.js";

@@ -1,4 +1,4 @@
-import { Unsupported } from "../../../engine/abi/unsupported.js";
+import { Unsupported } from "../../../core/contracts/language/unsupported.js";
 import type { ExprNode } from "../../core.js";
 import { type AsymmetryWatch, fieldOf, isSymmetricNative, mayHaveModelValues } from "../../evaluate/asymmetry.js";
 import type { Heap, Value } from "../../values/index.js";

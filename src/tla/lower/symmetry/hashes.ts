@@ -1,7 +1,7 @@
-import { present } from "../../../base/present.js";
-import { isSwitchedOff } from "../../../base/shortcuts.js";
-import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
-import type { Callee, Code, Local } from "../../../wasm/function-builder.js";
+import { present } from "../../../core/base/present.js";
+import { isSwitchedOff } from "../../../core/base/shortcuts.js";
+import type { ModuleContext } from "../../../speed/compiler/context/module-context.js";
+import type { Callee, Code, Local } from "../../../speed/wasm/function-builder.js";
 import type { Orbits } from "../../engine/orbits.js";
 import type { Value } from "../../values/index.js";
 import { FUNCTION, SET } from "../../values/nodes.js";

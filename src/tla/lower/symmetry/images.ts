@@ -1,7 +1,7 @@
-import { Unsupported } from "../../../engine/abi/unsupported.js";
-import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
-import type { Layout } from "../../../typed/compiler/layout/state-layout.js";
-import type { Callee, Code, Local } from "../../../wasm/function-builder.js";
+import { Unsupported } from "../../../core/contracts/language/unsupported.js";
+import type { ModuleContext } from "../../../speed/compiler/context/module-context.js";
+import type { Layout } from "../../../speed/compiler/layout/state-layout.js";
+import type { Callee, Code, Local } from "../../../speed/wasm/function-builder.js";
 import type { Orbits } from "../../engine/orbits.js";
 import type { Value } from "../../values/index.js";
 import type { Cell, Place } from "../shapes/places.js";

@@ -1,5 +1,5 @@
-import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
-import type { Callee } from "../../../wasm/function-builder.js";
+import type { ModuleContext } from "../../../speed/compiler/context/module-context.js";
+import type { Callee } from "../../../speed/wasm/function-builder.js";
 import { type Heap, kindOf } from "../../values/index.js";
 import type { Cell, Place } from "../shapes/places.js";
 import type { StateAt } from "./cells.js";

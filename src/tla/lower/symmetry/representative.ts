@@ -1,7 +1,7 @@
-import { present } from "../../../base/present.js";
-import { Unsupported } from "../../../engine/abi/unsupported.js";
-import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
-import type { Callee } from "../../../wasm/function-builder.js";
+import { present } from "../../../core/base/present.js";
+import { Unsupported } from "../../../core/contracts/language/unsupported.js";
+import type { ModuleContext } from "../../../speed/compiler/context/module-context.js";
+import type { Callee } from "../../../speed/wasm/function-builder.js";
 import { Orbits } from "../../engine/orbits.js";
 import type { Heap } from "../../values/index.js";
 import type { UnrolledCode } from "../code.js";

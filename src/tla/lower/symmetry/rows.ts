@@ -1,5 +1,5 @@
-import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
-import type { Callee, Code, Local } from "../../../wasm/function-builder.js";
+import type { ModuleContext } from "../../../speed/compiler/context/module-context.js";
+import type { Callee, Code, Local } from "../../../speed/wasm/function-builder.js";
 
 /* The arithmetic of engine/image-hashes.ts, on four hashes of a row at a time. */
 

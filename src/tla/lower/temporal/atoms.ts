@@ -1,5 +1,5 @@
-import { isSwitchedOff } from "../../../base/shortcuts.js";
-import type { Expr } from "../../../typed/ir/ir.js";
+import { isSwitchedOff } from "../../../core/base/shortcuts.js";
+import type { Expr } from "../../../core/model/ir.js";
 import type { ExprNode } from "../../core.js";
 import { unfolded } from "../../engine/terms.js";
 import { is, Level, part, type Term } from "../../evaluate/index.js";

@@ -1,7 +1,7 @@
-import { FAILED_ACTOR } from "../../../engine/abi/abi.js";
-import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
-import { defineIntern } from "../../../typed/compiler/values/intern.js";
-import type { Callee, Code, Local } from "../../../wasm/function-builder.js";
+import { FAILED_ACTOR } from "../../../speed/abi/abi.js";
+import type { ModuleContext } from "../../../speed/compiler/context/module-context.js";
+import { defineIntern } from "../../../speed/compiler/values/intern.js";
+import type { Callee, Code, Local } from "../../../speed/wasm/function-builder.js";
 
 /*
  * Holds the branches of a state until all are known, like temporal/listed-steps.ts. Each has a label, with a bit for

@@ -1,11 +1,11 @@
-import { present } from "../../../base/present.js";
-import { FAULT, TRUE } from "../../../engine/abi/abi.js";
-import { FunctionContext } from "../../../typed/compiler/context/function-context.js";
-import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
-import { writeTruth } from "../../../typed/compiler/invariants.js";
-import { unpackState } from "../../../typed/compiler/steps/pack-states.js";
-import type { Expr } from "../../../typed/ir/ir.js";
-import type { Callee, Local } from "../../../wasm/function-builder.js";
+import { present } from "../../../core/base/present.js";
+import type { Expr } from "../../../core/model/ir.js";
+import { FAULT, TRUE } from "../../../speed/abi/abi.js";
+import { FunctionContext } from "../../../speed/compiler/context/function-context.js";
+import type { ModuleContext } from "../../../speed/compiler/context/module-context.js";
+import { writeTruth } from "../../../speed/compiler/invariants.js";
+import { unpackState } from "../../../speed/compiler/steps/pack-states.js";
+import type { Callee, Local } from "../../../speed/wasm/function-builder.js";
 import {
   all,
   bitAnd,

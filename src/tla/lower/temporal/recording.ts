@@ -1,9 +1,9 @@
-import { present } from "../../../base/present.js";
-import { type EmitTarget, FAULT, type RecordingCells } from "../../../engine/abi/abi.js";
-import { entry, stepLogSizes, TRUTHS_PER_WORD } from "../../../search/packed/step-log.js";
-import type { ModuleContext } from "../../../typed/compiler/context/module-context.js";
-import { writeTruth } from "../../../typed/compiler/invariants.js";
-import type { Callee, Local } from "../../../wasm/function-builder.js";
+import { present } from "../../../core/base/present.js";
+import { type EmitTarget, FAULT, type RecordingCells } from "../../../speed/abi/abi.js";
+import type { ModuleContext } from "../../../speed/compiler/context/module-context.js";
+import { writeTruth } from "../../../speed/compiler/invariants.js";
+import { entry, stepLogSizes, TRUTHS_PER_WORD } from "../../../speed/search/packed/step-log.js";
+import type { Callee, Local } from "../../../speed/wasm/function-builder.js";
 import type { LoweredCode } from "../code.js";
 import {
   assign,
@@ -36,8 +36,8 @@ import { LoweredAtoms } from "./atoms.js";
 import { Labels, unpacking } from "./labels.js";
 
 /*
- * Lets the code of a search write the entries of the step log (search/packed/worker/step-recorder.ts). They have all
- * that the graph of temporal claims needs of an expanded state, so no state is expanded again.
+ * Lets the code of a search write the entries of the step log (speed/search/packed/worker/step-recorder.ts). They have
+ * all that the graph of temporal claims needs of an expanded state, so no state is expanded again.
  */
 
 /** The addresses of the packed state that is being expanded, and of the end of its entry so far. */

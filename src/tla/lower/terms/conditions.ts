@@ -1,4 +1,4 @@
-import { present } from "../../../base/present.js";
+import { present } from "../../../core/base/present.js";
 import { ALWAYS, type Graph, isLiteral, NEVER, type Node, nodeOf } from "./nodes.js";
 
 /* Conditions, folded as they are built. All tests of one narrow integer against constants are one `among`. */

@@ -1,6 +1,6 @@
-import { Unsupported } from "../../../engine/abi/unsupported.js";
-import { compute } from "../../../typed/ir/arithmetic.js";
-import type { Arithmetic } from "../../../typed/ir/expressions.js";
+import { Unsupported } from "../../../core/contracts/language/unsupported.js";
+import { compute } from "../../../core/model/arithmetic.js";
+import type { Arithmetic } from "../../../core/model/expressions.js";
 import { among, balanced, not, some } from "./conditions.js";
 import { ALWAYS, type Guarded, isLiteral, literal, lowBits, NEVER, type Node, nodeOf } from "./nodes.js";
 

@@ -1,5 +1,5 @@
-import { TOO_LARGE, Unsupported } from "../../../engine/abi/unsupported.js";
-import type { Arithmetic } from "../../../typed/ir/expressions.js";
+import { TOO_LARGE, Unsupported } from "../../../core/contracts/language/unsupported.js";
+import type { Arithmetic } from "../../../core/model/expressions.js";
 
 /* Total expressions over the integer cells of a state. Equal nodes are one object. */
 

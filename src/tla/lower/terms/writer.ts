@@ -1,8 +1,8 @@
-import { present } from "../../../base/present.js";
-import type { Span } from "../../../base/source.js";
-import { TOO_LARGE, Unsupported } from "../../../engine/abi/unsupported.js";
-import type { Type } from "../../../engine/types.js";
-import type { Binding, Expr } from "../../../typed/ir/expressions.js";
+import { present } from "../../../core/base/present.js";
+import type { Span } from "../../../core/base/source.js";
+import { TOO_LARGE, Unsupported } from "../../../core/contracts/language/unsupported.js";
+import type { Type } from "../../../core/contracts/types.js";
+import type { Binding, Expr } from "../../../core/model/expressions.js";
 import { balanced } from "./conditions.js";
 import { ALWAYS, literal, type Node } from "./nodes.js";
 

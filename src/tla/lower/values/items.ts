@@ -1,4 +1,4 @@
-import { present } from "../../../base/present.js";
+import { present } from "../../../core/base/present.js";
 import { compare, type Value } from "../../values/index.js";
 import {
   ALWAYS,

@@ -1,4 +1,4 @@
-import type { Arithmetic } from "../../../typed/ir/expressions.js";
+import type { Arithmetic } from "../../../core/model/expressions.js";
 import {
   ALWAYS,
   all,

@@ -1,4 +1,4 @@
-import { Unsupported } from "../../../engine/abi/unsupported.js";
+import { Unsupported } from "../../../core/contracts/language/unsupported.js";
 import type { Value } from "../../values/index.js";
 import { INTERVAL, TAG } from "../../values/nodes.js";
 import { MAX_EAGER_INTERVAL } from "../../values/set-operations.js";

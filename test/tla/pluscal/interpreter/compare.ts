@@ -2,8 +2,9 @@
  * Compares a checker with the interpreter. Their state graphs have to be bisimilar, with the same process taking each
  * step. Then `check` has to give the interpreter's verdicts on assertions, deadlock and termination.
  */
+
+import type * as Tla from "../../../../src/features/assembly/tla/index.js";
 import type * as Library from "../../../../src/index.js";
-import type * as Tla from "../../../../src/languages/tla/index.js";
 import { type Sample, samplesOf } from "./generator.js";
 import { bisimulationClasses, explore, hasFairCycle, type Node } from "./graph.js";
 import { FailedAssertion, initialStates, instancesOf, type State, successors } from "./interpreter.js";

@@ -1,4 +1,4 @@
-import { present } from "../../../../src/base/present.js";
+import { present } from "../../../../src/core/base/present.js";
 import type { Expression, Key, Operator } from "./tree.js";
 
 /** An array is a set, and a table is a record or a function. */

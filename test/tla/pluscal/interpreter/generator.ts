@@ -1,5 +1,5 @@
 /* Random algorithms with finitely many states: numbers are below 3, and each recursive call uses up some `fuel`. */
-import { present } from "../../../../src/base/present.js";
+import { present } from "../../../../src/core/base/present.js";
 import { oneOf, type Random, seeded } from "../../../support/mutations.js";
 import { addLabels, assignedIn, hasRepeats } from "./labels.js";
 import type { Syntax } from "./print.js";

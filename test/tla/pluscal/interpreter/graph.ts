@@ -1,4 +1,4 @@
-import { present } from "../../../../src/base/present.js";
+import { present } from "../../../../src/core/base/present.js";
 import type { Process } from "./tree.js";
 
 export interface Node<S> {

@@ -2,7 +2,7 @@
  * Runs PlusCal as section 3 of Lamport's "A PlusCal User's Manual" describes it. Nothing is translated, substituted or
  * renamed: each call has a frame with its own variables, and a macro runs in the scope of its call.
  */
-import { present } from "../../../../src/base/present.js";
+import { present } from "../../../../src/core/base/present.js";
 import { bind, evaluate, keyOf, product, type Scope, type Table, type Value } from "./evaluate.js";
 import {
   type Algorithm,

@@ -1,5 +1,5 @@
 /* The rules for labels (section 3.7 of the manual), as the generator needs them. */
-import { present } from "../../../../src/base/present.js";
+import { present } from "../../../../src/core/base/present.js";
 import {
   blocksOf,
   type Expression,

@@ -3,8 +3,8 @@
  * the variables of procedures that are not running, and each name that a translation may have to change. The values
  * behind such names still show in the later states.
  */
-import { present } from "../../../../src/base/present.js";
-import type { Datum } from "../../../../src/engine/datum.js";
+import { present } from "../../../../src/core/base/present.js";
+import type { Datum } from "../../../../src/core/contracts/datum.js";
 import type { Table, Value } from "./evaluate.js";
 import { AWKWARD } from "./generator.js";
 import { type Instance, instancesOf, type State } from "./interpreter.js";

@@ -1,6 +1,6 @@
-import { isSwitchedOff } from "../../../../base/shortcuts.js";
-import { NODE_HEADER } from "../../../../engine/abi/heap-layout.js";
-import type { Local } from "../../../../wasm/function-builder.js";
+import { isSwitchedOff } from "../../../../core/base/shortcuts.js";
+import { NODE_HEADER } from "../../../../speed/abi/heap-layout.js";
+import type { Local } from "../../../../speed/wasm/function-builder.js";
 import { slotOf } from "./caches.js";
 import { failed, isFunction, isNode, itemOf, markOf, sizeOf, smallInteger, TUPLE_MARK } from "./nodes.js";
 import { forgetWithYoung } from "./nursery.js";

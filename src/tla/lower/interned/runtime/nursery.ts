@@ -1,6 +1,6 @@
-import { heap, NODE_HEADER, WORD_COUNT } from "../../../../engine/abi/heap-layout.js";
-import { branchIfDifferent, pushHashOfWords } from "../../../../typed/compiler/values/intern.js";
-import type { Local } from "../../../../wasm/function-builder.js";
+import { heap, NODE_HEADER, WORD_COUNT } from "../../../../speed/abi/heap-layout.js";
+import { branchIfDifferent, pushHashOfWords } from "../../../../speed/compiler/values/intern.js";
+import type { Local } from "../../../../speed/wasm/function-builder.js";
 import {
   allNamed,
   assign,

@@ -1,6 +1,6 @@
-import { present } from "../../../../base/present.js";
-import type { ModuleContext } from "../../../../typed/compiler/context/module-context.js";
-import type { Local } from "../../../../wasm/function-builder.js";
+import { present } from "../../../../core/base/present.js";
+import type { ModuleContext } from "../../../../speed/compiler/context/module-context.js";
+import type { Local } from "../../../../speed/wasm/function-builder.js";
 import * as Tag from "../../../values/nodes.js";
 import {
   atomOf,

@@ -1,5 +1,5 @@
-import { isForced, isSwitchedOff } from "../../../../base/shortcuts.js";
-import type { Local } from "../../../../wasm/function-builder.js";
+import { isForced, isSwitchedOff } from "../../../../core/base/shortcuts.js";
+import type { Local } from "../../../../speed/wasm/function-builder.js";
 import { addedWords, built, eachItem, failed, halt, markOf, nothing, push } from "./nodes.js";
 import { closeNursery, isNurseryOpen, isOverfull, isYoung, openNursery } from "./nursery.js";
 import {

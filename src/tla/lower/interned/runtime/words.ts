@@ -1,7 +1,7 @@
-import { isSwitchedOff } from "../../../../base/shortcuts.js";
-import type { ModuleContext } from "../../../../typed/compiler/context/module-context.js";
-import type { Callee, Code, Local } from "../../../../wasm/function-builder.js";
-import type { Plain } from "../../../../wasm/opcodes.js";
+import { isSwitchedOff } from "../../../../core/base/shortcuts.js";
+import type { ModuleContext } from "../../../../speed/compiler/context/module-context.js";
+import type { Callee, Code, Local } from "../../../../speed/wasm/function-builder.js";
+import type { Plain } from "../../../../speed/wasm/opcodes.js";
 
 /*
  * Builds WebAssembly from expressions over 32-bit words. A statement is a `Word` that leaves no value. A truth is 0 or
