@@ -47,19 +47,22 @@ export function chainsTo(targets: RegExp, start: string, imports: (file: string)
 /** Why the import is forbidden; undefined if it is not. */
 export function forbidden({ from, to }: Edge): string | undefined {
   const path = resolved({ from, to });
-  if (from === "src/features/assembly/steps/compile.ts" && path === "src/features/assembly/languages.js")
-    return undefined;
   const [own = "", other = ""] = [from, path ?? to].map((each) => each.replace(/^src\//, ""));
   const crossed = BORDERS.find((border) => border.from.test(own) && border.to.test(other));
   if (crossed !== undefined) return `${from} imports ${to}, but ${crossed.reason}`;
-  if (path === undefined) return undefined;
+  if (path === undefined || /^(grammar|scripts)\//.test(path)) return undefined;
   const [upper, lower] = [layerOf(own), layerOf(other)];
   if (upper < 0 || lower < 0) return `${from} imports ${to}, but test/project/borders.ts has no layer for one of them`;
-  return upper < lower ? `${from} imports ${to}, of a higher layer` : undefined;
+  if (upper < lower) return `${from} imports ${to}, of a higher layer`;
+  return upper === lower && partOf(own) !== partOf(other) ? `${from} imports ${to}, of the same layer` : undefined;
 }
 
 function layerOf(path: string): number {
-  return LAYERS.findIndex((layer) => layer.includes(path.replace(/[/.].*/, "")));
+  return LAYERS.findIndex((layer) => layer.includes(partOf(path)));
+}
+
+function partOf(path: string): string {
+  return LAYERS.flat().find((part) => path.startsWith(part)) ?? "";
 }
 
 /** Returns the path that an import names; undefined for a package. */

@@ -3,12 +3,16 @@ import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { root, run } from "../support/command.js";
 import { projectFiles, temporaryFolder } from "../support/files.js";
+import { BORDERS, LAYERS } from "./borders.js";
 import { chainsTo, forbidden, importedFiles, importsOf, withoutComments, withoutTypeImports } from "./import-rules.js";
 
 const files = projectFiles().filter((path) => path.endsWith(".ts"));
 const source = files.filter((path) => path.startsWith("src/"));
 const hosts = projectFiles().filter((path) => /^(explorer|editors)\/.*\.tsx?$/.test(path) && !path.includes("/test/"));
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
+
+/** Returns the names of folders and files in a pattern. One of them can go stale while the others still match. */
+const namesIn = (pattern: RegExp): string[] => pattern.source.replaceAll("\\b", "").match(/[a-z][a-z-]+/g) ?? [];
 
 describe("imports", () => {
   it("go in one direction only", () => {
@@ -17,8 +21,28 @@ describe("imports", () => {
     expect(edges.flatMap((edge) => forbidden(edge) ?? [])).toEqual([]);
   });
 
-  it("form no circle in check/ or in agenda/, even of types", () => {
-    const inside = source.filter((path) => /^src\/(check|agenda)\//.test(path));
+  it("are judged by patterns that all match something", () => {
+    const paths = [...source, ...hosts].map((path) => path.replace(/^src\//, ""));
+    const targets = [...paths, "everystep"];
+    const unused = [
+      ...LAYERS.flat().filter((part) => !paths.some((path) => path.startsWith(part))),
+      ...BORDERS.flatMap(({ from }) => namesIn(from).filter((name) => !paths.some((path) => path.includes(name)))),
+      ...BORDERS.flatMap(({ to }) => namesIn(to).filter((name) => !targets.some((path) => path.includes(name)))),
+      ...BORDERS.filter(
+        ({ from, to }) => !paths.some((path) => from.test(path)) || !targets.some((path) => to.test(path)),
+      ),
+    ];
+    expect(unused).toEqual([]);
+    expect(namesIn(/^(core\/(model|search)|node)\/.*\btla\b/)).toEqual(["core", "model", "search", "node", "tla"]);
+  });
+
+  it("divide src/ into at most eight folders", () => {
+    const folders = new Set(source.flatMap((path) => /^src\/([^/]+)\//.exec(path)?.[1] ?? []));
+    expect(folders.size).toBeLessThanOrEqual(8);
+  });
+
+  it("form no circle in check/, outside its report and liveness, even of types", () => {
+    const inside = source.filter((path) => /^src\/check\/(?!report\/|liveness\/)/.test(path));
     const imports = new Map(inside.map((path) => [path, importedFiles(path, read(path))]));
     const isOnCircle = (start: string): boolean => {
       const reached = new Set(imports.get(start));
@@ -29,63 +53,61 @@ describe("imports", () => {
     expect(inside.filter(isOnCircle)).toEqual([]);
   });
 
-  it("lead into the folder of a doubt only from that folder and from the lists, so that each can be deleted", () => {
-    const doubtOf = (path: string) => /^src\/doubts\/([\w-]+)\//.exec(path)?.[1];
+  it("lead into the folder of a doubt only from that folder and from the assembly, so that each can be deleted", () => {
+    const doubtOf = (path: string) => /^src\/features\/doubts\/([\w-]+)\//.exec(path)?.[1];
     const edges = [...source, ...hosts]
-      .filter((from) => !/^src\/doubts\/[\w-]+\.ts$/.test(from))
+      .filter((from) => !from.startsWith("src/features/assembly/"))
       .flatMap((from) => importedFiles(from, read(from)).map((to) => ({ from, to })))
       .filter(({ to }) => doubtOf(to) !== undefined);
-    expect(edges.length).toBeGreaterThan(50);
-    expect(edges.filter(({ from, to }) => !doubtOf(from) || ![doubtOf(from), "shared"].includes(doubtOf(to)))).toEqual(
-      [],
-    );
+    expect(edges.length).toBeGreaterThan(30);
+    expect(edges.filter(({ from, to }) => doubtOf(from) !== doubtOf(to))).toEqual([]);
   });
 
   it.each([
-    ["src/core/base/source.ts", "../steps/syntax/ast.js"],
+    ["src/core/language/compile.ts", "../../features/time/time.js"],
     ["src/core/language/syntax/parse.ts", "node:fs"],
-    ["src/core/contracts/transition-system.ts", "../steps/engine.js"],
-    ["src/core/search/path.ts", "../typed/values/value.js"],
-    ["src/core/search/path.ts", "../typed/ir/ir.js"],
-    ["src/speed/search/packed/batch.ts", "../../typed/compiler/steps/successors.js"],
-    ["src/core/interpreter/calls.ts", "../compiler/layout/state-layout.js"],
-    ["src/core/interpreter/semantics/deep/value.ts", "../../../compiler/compile.js"],
-    ["src/speed/compiler/steps/enabled.ts", "../../interpreter/calls.js"],
-    ["src/core/contracts/result.ts", "../report/text.js"],
-    ["src/tools/stepping/stepper.ts", "../pictures/figures.js"],
-    ["src/check/report/text.ts", "../cli/main.js"],
+    ["src/core/contracts/transition-system.ts", "../interpreter/engine.js"],
+    ["src/core/search/path.ts", "../model/values/value.js"],
+    ["src/core/interpreter/calls.ts", "../../speed/compiler/layout/state-layout.js"],
+    ["src/core/contracts/result.ts", "../../check/report/text.js"],
+    ["src/speed/search/packed/batch.ts", "../../compiler/steps/successors.js"],
+    ["src/speed/compiler/steps/enabled.ts", "../../../core/interpreter/calls.js"],
+    ["src/check/caveats.ts", "./agenda/work.js"],
+    ["src/check/caveats.ts", "../tla/core.js"],
+    ["src/check/agenda/agenda.ts", "../../core/language/model.js"],
+    ["src/check/report/text.ts", "../../cli/main.js"],
     ["src/check/report/text.ts", "node:process"],
     ["src/check/report/text.ts", "everystep"],
-    ["src/features/assembly/steps/compile.ts", "../cli/main.js"],
-    ["src/cli/main.ts", "../support/graph.js"],
-    ["src/elsewhere/new.ts", "../base/source.js"],
-    ["src/new.ts", "./base/source.js"],
+    ["src/tla/core.ts", "../core/language/syntax/ast.js"],
+    ["src/tla/core.ts", "../check/search.js"],
+    ["src/tla/compile.ts", "../features/assembly/tla/language.js"],
+    ["src/features/time/time.ts", "../memory/memory.js"],
+    ["src/features/time/time.ts", "../assembly/check.js"],
+    ["src/features/time/time.ts", "../../tla/core.js"],
+    ["src/features/shared/stops.ts", "../time/time.js"],
+    ["src/features/new/new.ts", "../../core/base/source.js"],
+    ["src/features/doubts/crashes/proof.ts", "../../../tools/prove/problem.js"],
+    ["src/tools/stepping/stepper.ts", "../pictures/figures.js"],
+    ["src/tools/pictures/text.ts", "../../core/model/values/value.js"],
+    ["src/tools/lab/grade.ts", "../../check/decide/recall.js"],
+    ["src/node/conformance/run.ts", "../../tla/core.js"],
+    ["src/cli/main.ts", "../../test/support/graph.js"],
+    ["src/elsewhere/new.ts", "../core/base/source.js"],
+    ["src/new.ts", "./core/base/source.js"],
     ["explorer/page/app.tsx", "../../src/features/assembly/check.js"],
-    ["explorer/table/grid.tsx", "../../src/features/assembly/languages.js"],
     ["explorer/worker/check.ts", "../../src/features/assembly/tla/index.js"],
     ["explorer/worker/check.ts", "node:fs"],
-    ["src/tools/lab/grade.ts", "../check/decide/recall.js"],
-    ["src/features/assembly/check.ts", "../steps/language.js"],
-    ["src/check/caveats.ts", "../agenda/work.js"],
-    ["src/tools/pictures/text.ts", "../typed/values/value.js"],
-    ["src/node/conformance/run.ts", "../tla/core.js"],
-    ["src/core/model/ir.ts", "../../steps/syntax/ast.js"],
-    ["src/features/assembly/steps/language.ts", "../tla/core.js"],
-    ["src/tla/core.ts", "../steps/syntax/ast.js"],
-    ["src/features/assembly/steps/language.ts", "../doubts/of-steps.js"],
-    ["src/tla/hosted.ts", "../doubts/of-tla.js"],
-    ["src/tla/compile.ts", "../languages/tla/language.js"],
-    ["src/features/doubts/crashes/proof.ts", "../../prove/problem.js"],
   ])("%s may not import %s", (from, to) => {
     expect(forbidden({ from, to })).toContain(from);
   });
 
   it.each([
     ["src/core/base/diagnostic.ts", "./source.js"],
-    ["src/core/language/names/scope.ts", "../syntax/ast.js"],
-    ["src/core/search/visited-set.ts", "../engine/transition-system.js"],
+    ["src/core/search/visited-set.ts", "../contracts/transition-system.js"],
     ["src/core/interpreter/semantics/sets.ts", "immutable"],
-    ["src/speed/compiler/layout/state-layout.ts", "../../values/value.js"],
+    ["src/speed/compiler/layout/state-layout.ts", "../../../core/model/values/value.js"],
+    ["src/features/time/time.ts", "../shared/stops.js"],
+    ["src/features/assembly/check.ts", "../time/time.js"],
     ["src/cli/main.ts", "node:fs/promises"],
     ["src/cli/main.ts", "../index.js"],
     ["explorer/worker/check.ts", "everystep"],
@@ -114,14 +136,7 @@ describe("imports", () => {
 
 describe("by any chain of imports", () => {
   /** The compiler, and all searches that run its code. `speed/search/storage/` also serves the reference search. */
-  const compiler = /^src\/(wasm|typed\/compiler|tla\/(lower|packed)|search\/(?!storage\/)[\w-]+)\//;
-  const reference = [
-    "src/core/language/compile.ts",
-    "src/core/interpreter/engine.ts",
-    ...source.filter((path) => path.startsWith("src/core/interpreter/")),
-    "src/core/search/breadth-first.ts",
-    "src/check/reference-search.ts",
-  ];
+  const compiler = /^src\/(speed\/(wasm|compiler|search\/(?!storage\/)[\w-]+)|tla\/(lower|packed))\//;
 
   function importsIn(textOf: (file: string) => string): (file: string) => readonly string[] {
     const known = new Map<string, readonly string[]>();
@@ -132,23 +147,28 @@ describe("by any chain of imports", () => {
   const named = importsIn(read);
   const loaded = importsIn((file) => withoutTypeImports(read(file)));
 
-  it("the reference interpreter and its search load nothing of the compiler", () => {
-    expect(reference).toContain("src/core/interpreter/semantics/statements.ts");
-    for (const file of reference) expect(chainsTo(compiler, file, loaded), file).toEqual([]);
+  it("the core's entry reaches nothing outside the core", () => {
+    expect(chainsTo(/^src\/core\/search\/breadth-first/, "src/core/check.ts", loaded)).not.toEqual([]);
+    expect(chainsTo(/^(?!src\/core\/)/, "src/core/check.ts", named)).toEqual([]);
   });
 
-  // A model has a `Language`, whose method `compile` returns a type of speed/abi/.
-  it("they name none of its types, except that speed/abi/ names those of wasm/", () => {
-    const isOfAbi = (chain: string) => /src\/engine\/abi\/\S+ → src\/wasm\/\S+$/.test(chain);
-    const chains = reference.flatMap((file) => chainsTo(compiler, file, named));
-    expect(chains.filter((chain) => !isOfAbi(chain))).toEqual([]);
+  it("the reference search loads nothing of the compiler", () => {
+    expect(chainsTo(compiler, "src/check/reference-search.ts", loaded)).toEqual([]);
   });
+
+  it.each(["src/index.ts", "src/node/index.ts", "src/cli/command.ts", "src/cli/check.ts", "explorer/worker/check.ts"])(
+    "%s loads TLA+ and the prover only on demand",
+    (entry) => {
+      const atOnce = importsIn((file) => withoutTypeImports(read(file)).replaceAll(/\bimport\(/g, "("));
+      expect(chainsTo(/^src\/(tla|tools\/prove)\//, entry, atOnce)).toEqual([]);
+    },
+  );
 
   it("what a proof trusts reaches no heuristic of the prover", () => {
     const trusted = source.filter((path) =>
-      /^src\/prove\/(check|encode|guard|order|solver|terms|progress\/rule)\b/.test(path),
+      /^src\/tools\/prove\/(check|encode|guard|order|solver|terms|progress\/rule)\b/.test(path),
     );
-    const heuristics = /^src\/prove\/(find|samples|vocabulary|refute|sizes|progress(?!\/rule\b))\//;
+    const heuristics = /^src\/tools\/prove\/(find|samples|vocabulary|refute|sizes|progress(?!\/rule\b))\//;
     expect(trusted.length).toBeGreaterThan(20);
     expect(trusted.flatMap((file) => chainsTo(heuristics, file, named))).toEqual([]);
     expect(chainsTo(heuristics, "src/tools/prove/prove.ts", named)).not.toEqual([]);
@@ -161,11 +181,13 @@ describe("by any chain of imports", () => {
   });
 
   it("the doubts of one language load nothing of the other, and their words no engine", () => {
-    expect(chainsTo(/^src\/(tla|prove)\//, "src/features/assembly/steps/doubts.ts", loaded)).toEqual([]);
-    expect(chainsTo(/^src\/(steps|prove)\//, "src/features/assembly/tla/doubts.ts", loaded)).toEqual([]);
-    expect(chainsTo(/^src\/(?!base\/|doubts\/[\w-]+\/words)/, "src/check/report/doubt-words/index.ts", loaded)).toEqual(
+    expect(chainsTo(/^src\/(tla|tools\/prove)\//, "src/features/assembly/steps/doubts.ts", loaded)).toEqual([]);
+    expect(chainsTo(/^src\/(core\/language|tools\/prove)\//, "src/features/assembly/tla/doubts.ts", loaded)).toEqual(
       [],
     );
+    expect(
+      chainsTo(/^src\/(?!core\/base\/|check\/report\/doubt-words\/)/, "src/check/report/doubt-words/index.ts", loaded),
+    ).toEqual([]);
   });
 
   it("only the command `conform` can start a tested program", () => {

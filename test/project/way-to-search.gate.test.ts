@@ -21,7 +21,7 @@ it("the page shows at most eight calls from the command to the search, and no fo
   expect([calls[0]?.name, calls.at(-1)?.name]).toEqual(["runCheck", "runSearch"]);
   expect(calls.length).toBeLessThanOrEqual(8);
   const folders = calls.map(({ path }) => path.split("/")[1]);
-  expect(folders.filter((folder, at) => folder !== folders[at - 1])).toEqual(["cli", "node", "agenda", "check"]);
+  expect(folders.filter((folder, at) => folder !== folders[at - 1])).toEqual(["cli", "node", "features", "check"]);
 });
 
 const ordinaryCase = { name: "checkAllStates", path: "src/features/assembly/check.ts" };
