@@ -5,9 +5,9 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { runInNewContext } from "node:vm";
-import { languageOf } from "../dist/features/assembly/languages.js";
 import { compileTla } from "../dist/features/assembly/tla/index.js";
 import { check, compile } from "../dist/index.js";
+import { languageOf } from "../dist/speed/language.js";
 import { translate } from "../dist/tools/prove/tla/translate/translate.js";
 
 const MAX_STEPS = 3000;
