@@ -27,6 +27,8 @@ export async function openVsCode(command: string, home: string, stops: (() => Pr
   const disabled = ["telemetry", "update-check", "proxy", "getting-started-override", "workspace-trust"];
   const args = ["--user-data-dir", join(home, "data"), ...disabled.map((name) => `--disable-${name}`)];
   writeFiles(home, { "data/User/settings.json": JSON.stringify(SETTINGS) });
+  // code-server runs on the older Node beside it. Extensions get the PATH of the user's shell.
+  writeFiles(home, { ".profile": `export PATH="${dirname(process.execPath)}:$PATH"\n` });
   execFileSync(process.execPath, ["scripts/vscode.mjs", archive]);
   execFileSync(command, [...args, "--install-extension", archive], { env });
   const server = spawn(command, [...args, "--bind-addr", "127.0.0.1:0", "--auth", "none"], { env, detached: true });
