@@ -178,6 +178,7 @@ const TESTED_ELSEWHERE =
 const WITHOUT_ROW: readonly string[] = [
   // They suggest a command, or no form.
   "`everystep ",
+  "with each `repeat` written out",
   "run the command on `",
   "save `MODULE Name`",
   "no reachable `goto",

@@ -95,7 +95,7 @@ const WRITTEN_OUT =
   /^(PartOf|Include|ModelBase|Variants_barred|Tail_is|IsWord|undeclaredIs|VariantPattern|Pattern_fields)$/;
 
 /** test/features/endless/ladder/, test/cli/each/ and test/check/temporal/fair-loss.slow.test.ts test these. */
-const OF_CHECKS = /^(ModelSet|Expectation_bounded|RungBound|dimensionWord|ChannelOption_fair)$/;
+const OF_CHECKS = /^(ModelSet|Expectation_bounded|RungBound|dimensionWord|counterWord|ChannelOption_fair)$/;
 
 test("random specs use every rule of the grammar", () => {
   const specs = Array.from({ length: 1000 }, (_, at) => randomPiece(seeded(SEED + at)));
