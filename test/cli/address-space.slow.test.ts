@@ -17,7 +17,7 @@ describe("with a limit on the address space", () => {
     "of %i kB specs are checked, tested and simulated",
     (kilobytes) => {
       const check = run("sh", limited(kilobytes, "check", "specs/mutex.steps", "--workers", "64"));
-      expect(check.stdout).toContain("3 states, 4 steps, depth 2, in ");
+      expect(check.stdout).toContain("3 states, 4 transitions, depth 2, in ");
       expect(check.stderr).toBe("");
       expect(check.status).toBe(0);
       const test = run("sh", limited(kilobytes, "test", "specs/conformance/peterson.steps", "specs/mutex.steps"));

@@ -98,7 +98,7 @@ describe.each(Object.entries(sides))("the limit of %s", (key, { text, beyond }) 
     const max = limits[key as OfLanguage].value;
     const cwd = folderWith({ "limit.steps": `${head}${text(max)}\n`, "more.steps": `${head}${text(max + 1)}\n` });
     const within = everystep(["check", "limit.steps"], { cwd });
-    expect([within.status, within.stdout]).toEqual([0, expect.stringContaining("4 states, 3 steps")]);
+    expect([within.status, within.stdout]).toEqual([0, expect.stringContaining("4 states, 3 transitions")]);
     const { status, stdout, stderr } = everystep(["check", "more.steps"], { cwd });
     expect(status).toBeOneOf([1, 2]);
     expect(stdout + stderr).toContain(beyond);

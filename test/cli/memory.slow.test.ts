@@ -199,8 +199,8 @@ describe("--memory", () => {
   const filling = "\\E s \\in 1..6 : stock[s] < 5 /\\ stock' = [stock EXCEPT ![s] = @ + 1]";
 
   it.each([
-    [140, "", "46,656 states, 233,280 steps"],
-    [170, "CONSTRAINT Shallow", "42,155 states, 1,666 more outside, 216,606 steps"],
+    [140, "", "46,656 states, 233,280 transitions"],
+    [170, "CONSTRAINT Shallow", "42,155 states, 1,666 more outside, 216,606 transitions"],
   ])("goes on with wide states in %i MiB, however often it drops their values: %s", (limit, config, counts) => {
     const cwd = folderWith(shelves("{0}", filling, config));
     const args = ["check", "M.tla", "--no-deadlock", "--memory", `${limit}m`];

@@ -6,7 +6,7 @@ import { needs, run } from "../support/command.js";
 needs("command");
 
 test.each([
-  ["specs/bakery_bounded.steps", 0, "349 states, 597 steps, depth 39"],
+  ["specs/bakery_bounded.steps", 0, "349 states, 597 transitions, depth 39"],
   ["examples/tla/Tickets.tla", 1, "Fails: NotOversold."],
 ])("the built command checks %s", (file, status, line) => {
   const outcome = run(process.execPath, ["dist/cli/main.js", "check", file]);

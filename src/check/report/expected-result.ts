@@ -62,7 +62,7 @@ export function formatHoldingModel(chosen: ChosenModel | undefined): string[] {
   if (chosen?.holding === undefined) return [];
   const { name, omitted } = chosen.holding;
   const without = omitted.length === 0 ? "" : ` without ${joinWords(omitted)}`;
-  return [sanitize(`Expected to hold${without}: --model ${name}.`)];
+  return [sanitize(`For a model that should hold${without}, use --model ${name}.`)];
 }
 
 /** Returns the constraints that cut states off, and that the model names after `within` or `CONSTRAINT`. */

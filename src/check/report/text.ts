@@ -18,6 +18,7 @@ import { formatBrief, inLanguage } from "../../core/report/values.js";
 import { hasFinder } from "../../core/verdict/trace.js";
 import type { Decided } from "../decide/decision.js";
 import { type AdviceOptions, adviseOnClaim } from "./advice/after-check.js";
+import { adviseOnUnchecked } from "./advice/command.js";
 import { formatHuntedActions } from "./advice/hunt.js";
 import { adviseOnRun } from "./advice/to-run.js";
 import { advice } from "./advice.js";
@@ -47,6 +48,7 @@ import type { RemarkedResult } from "./remarks/remarks.js";
 import { holdsWithoutConstraints } from "./remarks/renumbering.js";
 import { describeRising } from "./rising-loop.js";
 import { formatFaultLines } from "./runtime-errors.js";
+import { formatLegend } from "./steps/legend.js";
 import { formatMemoryBoundLines } from "./steps/memory-bound.js";
 import { formatStrictLines } from "./strict.js";
 import { firstTraceOf, groupByTrace } from "./titled-traces.js";
@@ -121,13 +123,15 @@ export function formatCheck(result: Decided<CheckResult>, options: ReportOptions
       claim === commented ? chosen?.doc : undefined,
     );
     const toRun = options.hasCommands && !isExpected ? adviseOnRun(result) : [];
+    const faultBlocks = faults.map((fault) => formatFaultLines(fault, options));
     const blocks = [
       rejection === undefined ? [] : formatRejectionLines(rejection, style, full),
       formatHeadingLines(result, style, options.source),
       above.length > 0 ? ["The trace above is still the shortest known."] : [],
-      ...faults.map((fault) => formatFaultLines(fault, options)),
+      ...faultBlocks,
       [...first, ...toRun.map((line) => style.faint(line))],
       ...others,
+      formatLegend([...faults, ...ordered], [...faultBlocks, first, ...others].flat()).map(style.faint),
       ...formatCrashBlocks(result, options),
       ...formatRemarkBlocks(remarked, options, {
         notes: formatNoteLines(notes, options.source, style, full),
@@ -135,6 +139,7 @@ export function formatCheck(result: Decided<CheckResult>, options: ReportOptions
       }),
       formatSection("Steps of the hunt", formatHuntedActions(result, style, full), style),
       formatSection("Claims", hasTable ? formatClaimLines({ ...result, claims }, options, style) : [], style),
+      options.hasCommands && !options.isSelectedByName ? adviseOnUnchecked(result, options.outline) : [],
       [
         [headline, ...(isExpected ? formatHoldingModel(chosen) : [])].join(" "),
         ...basis,
@@ -152,10 +157,12 @@ function formatRun({ name, doc, misfit }: RunVerdict, result: Decided<CheckResul
   const { style } = options;
   const trace = firstTraceOf(result)?.trace;
   const title = style.strong(`The run ${sanitize(name)}${misfit === undefined ? "" : ", as far as it goes"}`);
+  const lines = trace === undefined ? [] : formatTraceLines(trace, options);
   return joinBlocks([
     formatHeadingLines(result, style, options.source),
     [title, ...(doc?.split("\n").map(sanitize) ?? [])],
-    trace === undefined ? [] : formatTraceLines(trace, options),
+    lines,
+    formatLegend([{ trace }], lines).map(style.faint),
     formatVerdictLines(result, style),
   ]);
 }

@@ -24,7 +24,7 @@ describe("a narrated trace", () => {
     expect(brief).toContain("IC2 fails after 4 steps:\n  Three generals");
     expect(brief).toMatch(/\n {2}3 {2}├─+┼─+►● +Michael .*← lie\n.*◁─┤ .*sends retreat to Zoe/);
     expect(brief).toContain("\n  ? undecided: no deadlock, IC1 (the search stopped at the first violation)\n");
-    expect(lines.at(-2)).toBe("Fails, as expected: IC2. Expected to hold: --model four.");
+    expect(lines.at(-2)).toBe("Fails, as expected: IC2. For a model that should hold, use --model four.");
     for (const detail of ["Maniakes", "order = attack", "is in transit", "sent in step 1", "InDoubt"]) {
       expect(brief).not.toContain(detail);
       expect(full).toContain(detail);

@@ -102,9 +102,9 @@ describe("after an expected failure", () => {
   const bad = "model bad { fails A }";
 
   it.each([
-    [`${bad}  model b { holds B }  model a with Top = 1 { holds A }`, " Expected to hold: --model a."],
-    [`${bad}  model b { holds B }`, " Expected to hold without A: --model b."],
-    [`model first with Top = 1 {}  ${bad}`, " Expected to hold: --model first."],
+    [`${bad}  model b { holds B }  model a with Top = 1 { holds A }`, " For a model that should hold, use --model a."],
+    [`${bad}  model b { holds B }`, " For a model that should hold without A, use --model b."],
+    [`model first with Top = 1 {}  ${bad}`, " For a model that should hold, use --model first."],
     [`${bad}  model trial with Top = 3 {}`, ""],
     [`${bad}  model worse with Top = 3 { fails A  holds B }`, ""],
     [`${bad}  model stuck with Top = 3 { deadlock  holds B }`, ""],

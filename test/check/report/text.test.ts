@@ -55,7 +55,7 @@ Claims
   – Quiet         not checked: model four does not name it
 
 Fails: Together.
-4 states, 3 steps, depth 3 so far, in 3 ms.
+4 states, 3 transitions, depth 3 so far, in 3 ms.
 With --continue, the search goes on after the first violation and decides the other claims.
 `,
     );
@@ -152,7 +152,7 @@ Claims
   ✓ MutualExclusion   holds
 
 Fails: an error of the spec.
-1,825 states (2 initial), 12,550 steps, depth 35, in 421 ms.
+1,825 states (2 initial), 12,550 transitions, depth 35, in 421 ms.
 `,
     );
   });
@@ -167,7 +167,7 @@ Claims
   ✓ MutualExclusion   holds
 
 Holds: every reachable state was visited.
-1,825 states (2 initial), 12,550 steps, depth 35, in 421 ms.
+1,825 states (2 initial), 12,550 transitions, depth 35, in 421 ms.
 `);
   });
 
@@ -193,7 +193,7 @@ Holds: every reachable state was visited.
   – 1 claim not selected
 
 Holds within Bound: every reachable state inside was visited. Not checked: Other.
-100,000 states, 12 more outside, 3,000,000 steps, depth 200, in 421 ms.
+100,000 states, 12 more outside, 3,000,000 transitions, depth 200, in 421 ms.
 Symmetry reduction of RM is off, because F is about too many symmetric values at once: the counts include every state.
 `);
   });
@@ -242,7 +242,7 @@ Symmetry reduction of RM is off, because F is about too many symmetric values at
       formatCheck(result({ status: "incomplete", exact: false, cut, spilled }), options)
         .split("\n")
         .slice(-3, -1);
-    const found = "1,825 states (2 initial), 12,550 steps, depth 35 so far, in 421 ms.";
+    const found = "1,825 states (2 initial), 12,550 transitions, depth 35 so far, in 421 ms.";
     const limit = 2 ** 30;
     expect(lines({ kind: "memory", limit, disk: false }, 0)).toEqual([
       found,

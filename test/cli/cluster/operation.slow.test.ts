@@ -98,7 +98,9 @@ describe.skipIf(isMissing("queue"))("a cluster", () => {
     const next = site.worker(LONG_LEASE);
     await expectWholeGrid(site.check("grid.steps", "--out", "grid.run"));
     await expectEnded([next]);
-    expect((await site.everystep("trace", "grid.run").ended).stdout).toContain("729 states, 2,673 steps, depth 25");
+    expect((await site.everystep("trace", "grid.run").ended).stdout).toContain(
+      "729 states, 2,673 transitions, depth 25",
+    );
     const stored = site.stored();
     expect(Object.keys(stored).filter((path) => path.includes("/out-"))).toEqual([]);
     expectNoSecret(site, [...Object.values(before), ...Object.values(stored)], PASSWORD);

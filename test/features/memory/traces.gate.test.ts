@@ -283,3 +283,24 @@ describe("a trace under `memory`", () => {
     expect(violations("check", JSON.parse(json))).toEqual([]);
   });
 });
+
+describe("the legend of a report", () => {
+  const reportOf = async (code: string): Promise<string> => {
+    const spec = specWith(`var own: 0..1 = 0  process P { var v: 0..3 = 0  a: ${code}  c: assert false }`);
+    return formatReport(await check(modelOf(spec), { engine: "reference" }));
+  };
+
+  it.each([
+    ["x += 1", ["`in a`: that statement is not finished, because each shared read or write is a step."]],
+    [
+      "own := 1  b: v := x + own  y := v",
+      [
+        "`in b`: that statement is not finished, because each shared read or write is a step.",
+        "`knows own = 1`: no other process writes this, so reading it takes no step.",
+      ],
+    ],
+    ["x := 1", null],
+  ])("explains only the notation that the trace of `%s` has", async (code, legend) => {
+    expect((await reportOf(code)).match(/^`.*/gm)).toEqual(legend);
+  });
+});

@@ -26,7 +26,7 @@ test.each([
   writeFileSync(join(cwd, "M.cfg"), "INIT Init NEXT Next CHECK_DEADLOCK FALSE");
   const { status, stdout, stderr } = everystep(["check", "M.tla", "--workers", "1"], { cwd });
   expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
-  expect(stdout).toContain("4,001 states, 4,000 steps");
+  expect(stdout).toContain("4,001 states, 4,000 transitions");
 });
 
 const COUNT = String.raw`f[n \in Nat] == IF n = 0 THEN 0 ELSE f[n - 1] + 1`;

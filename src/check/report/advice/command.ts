@@ -1,5 +1,7 @@
 import { formatCommand, type OptionChanges } from "../../../core/base/advised-command.js";
 import type { Outline } from "../../../core/contracts/outline.js";
+import type { CheckResult } from "../../../core/contracts/result.js";
+import { sanitize } from "../../../core/report/printable-text.js";
 import { selectClaims } from "../../../core/verdict/select-claims.js";
 import { languageOf } from "../../../speed/language.js";
 
@@ -45,4 +47,13 @@ export function formatProveCommand({ model }: Subject): string {
   const constants = Object.entries(given).map(([name, value]) => `${name}=${value}`);
   const options = { "--model": [model.chosen?.name], "--const": constants, "--claim": [] };
   return `\`${formatCommand("prove", model.source.name, options)}\``;
+}
+
+/** Returns the line with the command that checks the claims which a holding model does not name. */
+export function adviseOnUnchecked(result: CheckResult, model: Outline | undefined): string[] {
+  const omitted = result.claims.filter(({ kind, status }) => kind !== "deadlock" && status === "not selected");
+  if (model?.chosen === undefined || result.status !== "holds" || omitted.length === 0) return [];
+  const claims = [...new Set(omitted.map(({ name }) => name))];
+  const command = formatCheckCommand({ model, claims, flags: {} }, {});
+  return [sanitize(`To check ${claims.length === 1 ? claims[0] : "the other claims"}, run ${command}.`)];
 }

@@ -13,7 +13,7 @@ import { hasCountsInHeadline } from "./headline.js";
 /*
  * The lines that say how much a check has covered:
  *
- *     825 states (3 initial), 2,550 steps, depth 35 so far, in 420 ms.
+ *     825 states (3 initial), 2,550 transitions, depth 35 so far, in 420 ms.
  *     Then 1,000 random runs of 52,000 steps in all found no violation.
  */
 
@@ -54,13 +54,13 @@ export function formatWalkLines({ walks, status, cut, claims }: CheckResult): st
   return [[`${when}${runs} found no ${found}.`, ...formatUnchecked(unchecked, false)].join(" ")];
 }
 
-/** `825 states (3 initial), 2,550 steps, depth 35, in 420 ms.` */
+/** `825 states (3 initial), 2,550 transitions, depth 35, in 420 ms.` */
 export function formatBasis(result: CheckResult): string {
   const counts = shownCountsOf(result);
   const initial = counts.initial > 1 ? ` (${groupDigits(counts.initial)} initial)` : "";
   const outside = counts.outside > 0 ? `, ${groupDigits(counts.outside)} more outside` : "";
   const states = `${pluralize(counts.states, "state")}${initial}${outside}`;
-  const found = `${states}, ${pluralize(counts.steps, "step")}, depth ${groupDigits(counts.depth)}`;
+  const found = `${states}, ${pluralize(counts.steps, "transition")}, depth ${groupDigits(counts.depth)}`;
   if (result.bounded?.isAlone) return formatLastSearch(result, found);
   const change = result.renumbering && formatVariant(result.renumbering);
   const past = result.claims.some(isGranted) ? result.countsAfterDeadlock : undefined;

@@ -22,7 +22,7 @@ import { formatHeadline, type HeadlineOptions, hasOnlyAssumptions, isAccepted } 
  * The last lines of a text report. headline.ts writes the first, and basis.ts the counts:
  *
  *     Holds: every reachable state was visited.
- *     825 states, 2,550 steps, depth 35, in 420 ms.
+ *     825 states, 2,550 transitions, depth 35, in 420 ms.
  *     States that differ only by one of the 6 permutations of Node count as one.
  */
 
