@@ -5,14 +5,27 @@ import { type Command, Help, type Option } from "commander";
 /** A command with fewer options lists them under one heading. */
 const MANY_OPTIONS = 10;
 
+/** Only `--help --all` shows these groups. */
+const FURTHER_OPTIONS: Readonly<Record<string, string>> = {
+  "TLA+:": "config library pluscal allow-read allow-write env",
+  "Engine and resources:": "engine workers memory spill no-spill no-symmetry profile",
+  "Checkpoints:": "checkpoint every anew resume",
+  "Clusters:": "cluster store machines partitions",
+};
+
 /** In the order of the help. The other options of a command come first. */
 const OPTION_GROUPS: Readonly<Record<string, string>> = {
-  "Spec and model:": "model const each root config library pluscal allow-read allow-write env",
-  "Output:": "format out output full lanes no-lanes column labels no-labels progress profile",
-  "Limits and resources:": "max-states max-depth max-nodes max-steps time workers memory spill no-spill engine",
-  "Checkpoints:": "checkpoint every anew resume",
-  "Several machines:": "cluster store machines partitions",
+  "Spec and model:": "model const each root",
+  "Output:": "format out output full lanes no-lanes column labels no-labels progress",
+  "Limits:": "max-states max-depth max-nodes max-steps time",
+  "Large models:": "hunt reduce bounded",
+  ...FURTHER_OPTIONS,
 };
+
+const FURTHER_COMMANDS = ["layout", "worker", "cluster", "tlc", "pcal", "lsp"];
+
+/** True for `--help --all`. Without `--help`, `--all` is an unknown option. */
+export const showsAll = (command: Command): boolean => (command.parent ?? command).args.includes("--all");
 
 export function groupOptions(command: Command): Command {
   if (command.options.length < MANY_OPTIONS) return command;
@@ -33,9 +46,29 @@ export function groupItems<Item extends Command | Option>(
   return new Map(groups.sort(([one], [other]) => headings.indexOf(one) - headings.indexOf(other)));
 }
 
-/** Replaces `Help.formatHelp`, and leaves out the options. Hiding them would also end the hints on mistyped ones. */
+/** Formats the help with only these items. Hiding the others would also end the hints on mistyped ones. */
+function formatItems(command: Command, help: Help, options: Option[], commands: Command[] = []): string {
+  const lists = { visibleOptions: () => options, visibleCommands: () => commands };
+  return Help.prototype.formatHelp.call(help, command, Object.assign(help, lists));
+}
+
+/** Replaces `Help.formatHelp` for a command. */
+export function formatOptions(command: Command, help: Help): string {
+  const all = help.visibleOptions(command);
+  const further = all.filter(({ helpGroupHeading = "" }) => !showsAll(command) && helpGroupHeading in FURTHER_OPTIONS);
+  const shown = all.filter((option) => !further.includes(option));
+  const groups = Object.keys(FURTHER_OPTIONS).filter((each) => further.some((one) => one.helpGroupHeading === each));
+  const hint = `\n\`everystep ${command.name()} --help --all\` adds: ${groups.join(", ").replaceAll(":", "")}.\n`;
+  return formatItems(command, help, shown) + (groups.length === 0 ? "" : hint);
+}
+
+/** Replaces `Help.formatHelp` for the list of commands, and leaves out the options. */
 export function formatCommands(command: Command, help: Help): string {
-  return new Help().formatHelp(command, Object.assign(help, { visibleOptions: () => [] }));
+  const all = help.visibleCommands(command);
+  if (showsAll(command)) return formatItems(command, help, [], all);
+  const shown = all.filter((each) => !FURTHER_COMMANDS.includes(each.name()));
+  const hint = "\n`everystep --help --all` adds the commands for clusters, editors and scripts that call TLC.\n";
+  return formatItems(command, help, [], shown) + hint;
 }
 
 export const GUIDE = "\nThe guide: docs/tutorial/README.md in the package. For TLA+, see docs/tla.md.\n";

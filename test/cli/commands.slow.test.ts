@@ -9,11 +9,11 @@ const commands = ["check", "test", "induct", "simulate", "layout", "fmt", "expla
 
 describe("help", () => {
   it("names every command", () => {
-    const { status, stdout } = everystep(["--help"]);
+    const { status, stdout } = everystep(["--help", "--all"]);
     expect(status).toBe(0);
     for (const command of commands) expect(stdout).toMatch(new RegExp(`^  ${command} `, "m"));
     expect(stdout).toMatch(
-      /reach\.\n\nStart:\n {2}new .*\n {2}check .*TLA\+.*\n {2}explore .*\n {2}test .*\n {2}mutate .*\n\n/,
+      /reach\.\n\nWrite and check a spec:\n {2}new .*\n {2}check .*TLA\+.*\n {2}explore .*\n {2}test .*\n {2}mutate .*\n\n/,
     );
     expect(stdout).toContain("docs/tutorial/README.md");
     expect(stdout).toContain("\nExamples:\n");
@@ -29,14 +29,17 @@ describe("help", () => {
   });
 
   it("groups the options of check, with those for clusters last", () => {
-    const firsts = [...everystep(["check", "--help"]).stdout.matchAll(/^(\w.*):\n {2}(?:-\w, )?(--[\w-]+)/gm)];
+    const firsts = [...everystep(["check", "--help", "--all"]).stdout.matchAll(/^(\w.*):\n {2}(?:-\w, )?(--[\w-]+)/gm)];
     expect(firsts.map(([, heading, option]) => `${heading} ${option}`)).toEqual([
       "Options --claim",
       "Spec and model --model",
       "Output --full",
-      "Limits and resources --workers",
+      "Limits --max-states",
+      "Large models --reduce",
+      "TLA+ --config",
+      "Engine and resources --workers",
       "Checkpoints --checkpoint",
-      "Several machines --cluster",
+      "Clusters --cluster",
     ]);
   });
 

@@ -12,8 +12,9 @@ const visible = program.createHelp().visibleCommands(program);
 const commands = program.commands.filter((command) => visible.includes(command));
 const manual = readFileSync(join(root, "docs/cli.md"), "utf8");
 
-/** Returns the output of `--help`. `helpInformation` lacks the examples and the exit statuses. */
-function helpOf(command: Command): string {
+/** Returns the output of `--help --all`. `helpInformation` lacks the examples and the exit statuses. */
+function helpOf(command: Command, args = ["--all"]): string {
+  program.args = args;
   const parts: string[] = [];
   command.configureOutput({ writeOut: (text) => parts.push(text) }).outputHelp();
   return parts.join("");
@@ -22,7 +23,31 @@ function helpOf(command: Command): string {
 const longOptionsIn = (text: string): Set<string> => new Set(text.match(/--\w[\w-]*/g));
 
 it("the help of every command is as in help.txt", async () => {
-  await expect([program, ...commands].map(helpOf).join("\n----\n\n")).toMatchFileSnapshot("help.txt");
+  await expect([program, ...commands].map((each) => helpOf(each)).join("\n----\n\n")).toMatchFileSnapshot("help.txt");
+});
+
+it("the short help is as in short-help.txt", async () => {
+  const shown = [program, ...commands.filter((each) => each.name() === "check")];
+  await expect(shown.map((each) => helpOf(each, [])).join("\n----\n\n")).toMatchFileSnapshot("short-help.txt");
+});
+
+it("a short help names --all if it leaves something out, and only then", () => {
+  for (const each of [program, ...commands]) {
+    const short = helpOf(each, []);
+    expect(short.includes("--help --all`"), each.name()).toBe(short !== helpOf(each));
+  }
+});
+
+it.each([
+  ["--help --all", 0, /^ {2}worker /m],
+  ["check --help --all", 0, /^ {2}--cluster /m],
+  ["help check --all", 0, /^ {2}--cluster /m],
+  ["check a.steps --all", 2, /unknown option '--all'/],
+  ["check a.steps --chekpoint", 2, /Did you mean --checkpoint/],
+  ["wroker", 2, /Did you mean worker/],
+])("`everystep %s` knows what the short help leaves out", (words, status, expected) => {
+  const ended = everystep(words.split(" "));
+  expect([ended.status, ended.stdout + ended.stderr]).toEqual([status, expect.stringMatching(expected)]);
 });
 
 it("docs/cli.md has a heading for each command", () => {
@@ -31,11 +56,11 @@ it("docs/cli.md has a heading for each command", () => {
 
 it("docs/cli.md names each long option, and no others", () => {
   const flags = [program, ...commands].flatMap(({ options }) => options.map((option) => option.flags));
-  expect(longOptionsIn(manual)).toEqual(longOptionsIn(`--help ${flags.join(" ")}`));
+  expect(longOptionsIn(manual)).toEqual(longOptionsIn(`--help --all ${flags.join(" ")}`));
 });
 
 it("the example of --checkpoint leaves the file that the next example resumes", () => {
-  const help = commands.map(helpOf).join("");
+  const help = commands.map((each) => helpOf(each)).join("");
   const [, words = "", file = ""] = /\$ everystep (check .*--checkpoint.*)\n.* --resume (\S+)/.exec(help) ?? [];
   const cwd = folderWith({});
   cpSync(join(root, "examples"), join(cwd, "examples"), { recursive: true });
