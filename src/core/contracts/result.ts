@@ -20,7 +20,7 @@ import type { Fault, Part } from "./transition-system.js";
 export type { TraceVariable, VariableScope } from "./trace-step.js";
 export type { AlgorithmProcess, Cut, LanguageName, MessageEvent, NamedValue, RenumberingAttempt, TraceStep };
 
-/* The result of a run, as plain data that survives JSON and msgpack. The API returns it, and report/ formats it. */
+/* The result of a run, as plain data that survives JSON and msgpack. The API returns it, and a report formats it. */
 
 export interface CheckResult extends CheckVerdicts, HasRemarks {
   /** What the search behind `counts` has seen of states that have no successor but themselves. */

@@ -106,7 +106,7 @@ export function isStepsModel(model: Outline): model is Model {
   return model.language.name === "steps";
 }
 
-/** Returns a model that has passed through typed/ with the type that it had before. */
+/** Returns a model that has passed through the interpreter or a rewriting, with the type that it had before. */
 export function withTree(model: ir.Model): Model {
   if (!("tree" in model)) throw new Error("internal error: a model without a syntax tree");
   return model as Model;

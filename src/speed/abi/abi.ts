@@ -330,7 +330,7 @@ export interface EmittedFunctions {
   readonly hasCrashes?: boolean | undefined;
   /** The first address after its own memory. */
   readonly end: number;
-  /** Addresses of 32-bit counters: see `Counters` in engine/. */
+  /** Addresses of 32-bit counters: see `Counters`. */
   readonly tried: number;
   readonly evaluated: number;
   readonly witnessed: number;
