@@ -8,11 +8,36 @@ import { documents, FIRST_PAGES, play, testCommandsOf } from "./documents.js";
 
 testCommandsOf(documents.filter((name) => FIRST_PAGES.test(name)));
 
-it("the README has a command for each of the four algorithms, and its claims hold", () => {
-  const cells = readFileSync(join(root, "README.md"), "utf8").matchAll(/\| `npx everystep (.*)` \|/g);
-  const ends = [...cells].map(([, words = ""]) =>
-    run("node", [builtCommand(), ...words.split(" "), "--strict"], { cwd: root }),
+const readme = readFileSync(join(root, "README.md"), "utf8");
+
+/** Runs the commands in a column of README's table of algorithms. */
+function runColumn(column: 1 | 2, ...flags: string[]) {
+  const rows = [...readme.matchAll(/^\|.*`npx everystep (.*)` \|.*`npx everystep (.*)` \|$/gm)];
+  return rows.map((row) => run("node", [builtCommand(), ...(row[column] ?? "").split(" "), ...flags], { cwd: root }));
+}
+
+it("each spec in the README is a whole file, which one of its commands checks", () => {
+  const { files, blocks } = readDocument(readme);
+  expect(files.map(({ name }) => name)).toEqual(readme.match(/(?<=^```(steps|tla) ?)(?! ).*/gm));
+  const commands = blocks.flat().map(({ command }) => command);
+  for (const { name } of files) expect(commands).toContain(`npx everystep check ${name}`);
+});
+
+it("the README has a failing command for each of the four algorithms", () => {
+  expect(runColumn(2).map(({ status, stdout }) => [status, /^Fails, as expected: (\w+)/m.exec(stdout)?.[1]])).toEqual(
+    ["NoStarvation", "MutualExclusion", "ClockCondition", "Obedience"].map((claim) => [1, claim]),
   );
+});
+
+it("the command that a report gives for an unchecked claim checks it", () => {
+  const check = (words: string) => run("node", [builtCommand(), ...words.split(" ")], { cwd: root }).stdout;
+  const report = check("check examples/dijkstra.steps --const N=2");
+  const [, words = ""] = /^To check NoStarvation, run `everystep (.* --const N=2 .*)`\.$/m.exec(report) ?? [];
+  expect(check(words)).toContain("\nFails: NoStarvation.");
+});
+
+it("the README has a command for each of the four algorithms, and its claims hold", () => {
+  const ends = runColumn(1, "--strict");
   const verdicts = ends.map(({ status, stdout }) => [status, /^Holds.*/m.exec(stdout)?.[0]]);
   const visited = "Holds: every reachable state was visited.";
   expect(verdicts).toEqual([
