@@ -126,6 +126,6 @@ async function checkInBounds(bounds: Bounds | true, agenda: Agenda): Promise<Che
   const lookBefore = (rung: Bounds) => agenda.time(HANGS, () => looks.lookBeforeRung(rung));
   const ladder = new Ladder(model, options, clock);
   const result = await agenda.time(LADDER, () => ladder.checkAlone(bounds, lookBefore));
-  agenda.facts.isCovered = ladder.isCovered;
+  agenda.facts.isCovered = ladder.hasWholeVariant;
   return result && bounds !== true ? agenda.time(HANGS, () => looks.lookPastRung(result, bounds)) : result;
 }

@@ -83,12 +83,12 @@ export class Ladder {
       await plain.turns.finish();
       return early;
     }
-    while (!plain.turns.isOver && !this.isCovered) await this.takeTurn();
+    while (!plain.turns.isOver && !this.#isCovered) await this.takeTurn();
     if (wanted === true) await this.close();
     // After a violation, only the usual check can say that the other claims hold.
     const { found, axes } = present(plain.latest);
     const isUncut = plain.isSingle && this.options.request.continue && found.exact && !found.cut && axes.length === 0;
-    if (plain.end === "top" || this.isCovered || isUncut) return this.#giveWay(plain);
+    if (plain.end === "top" || this.#isCovered || isUncut) return this.#giveWay(plain);
     return wanted === true ? this.#resultOf(plain) : this.#checkedPlain(plain);
   }
 
@@ -96,8 +96,14 @@ export class Ladder {
     if (isSingle && latest && listAxes(latest.idle).length > 0) this.options.session.onRung?.({ idle: latest.idle });
   }
 
-  /** True if the variant has all claims, and no bound cuts it. */
-  get isCovered(): boolean {
+  /** True if renumbering will end the check. A claim that it leaves out can keep the first search going for ever. */
+  get hasWholeVariant(): boolean {
+    const variant = this.#renumbered?.variant;
+    return this.#isCovered && variant?.refused.length === 0 && variant.real === this.model;
+  }
+
+  /** True if no bound cuts the variant, and it has each claim that can be violated. */
+  get #isCovered(): boolean {
     return this.#renumbered?.end === "top" && this.#coversClaims();
   }
 
