@@ -326,7 +326,10 @@ export function doesNotAssociate(span: Span, first: string, second: string, betw
 
 /** `1 << n - 1` */
 export function disputedOrder(span: Span, outer: string, inner: string): Diagnostic {
-  const reason = outer === "^" ? "`^` is an exclusive or, not a power" : "languages differ in which binds more tightly";
+  const reason =
+    outer === "^"
+      ? "`^` is an exclusive or, not a power like `n * n` or `1 << n`"
+      : "languages differ in which binds more tightly";
   return error("E0125", span, `${quote(outer)} and ${quote(inner)} need parentheses between them`, {
     hint: `${reason}: add parentheses to show what belongs together`,
   });

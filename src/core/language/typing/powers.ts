@@ -2,7 +2,6 @@ import { error } from "../../base/diagnostic.js";
 import { isBitOperator } from "../../model/bits.js";
 import type { AnySymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
-import { expressionsIn } from "../syntax/visit.js";
 import type { Inference } from "./context.js";
 
 /*
@@ -16,9 +15,13 @@ const HINT =
 
 export function refusePower(t: Inference, { left, right, span }: ast.ExprNode<"binary">): void {
   const isOne = right.kind === "int" && right.value === 1;
-  const isBase = left.kind === "int" && left.text === undefined && [2, 10].includes(left.value);
-  if (isBase || !(isOne || isMask(t, right, []) || isUsedAsMask(t, right)))
+  if (isUsualBase(left) || !(isOne || isMask(t, right, [])))
     t.report(error("E0124", span, "there is no operator for powers", { hint: HINT }));
+}
+
+function isUsualBase(e: ast.Expr): boolean {
+  if (e.kind === "paren") return isUsualBase(e.inner);
+  return e.kind === "int" && e.text === undefined && [2, 10].includes(e.value);
 }
 
 /** True if the value is written in bits, here or in the declaration of its name. */
@@ -30,12 +33,4 @@ function isMask(t: Inference, e: ast.Expr, visited: readonly AnySymbol[]): boole
   if (symbol === undefined || visited.includes(symbol)) return false;
   if (symbol.kind === "definition") return isMask(t, symbol.declaration.body, [...visited, symbol]);
   return symbol.kind === "const" && isMask(t, symbol.declaration.value, [...visited, symbol]);
-}
-
-/** True for a constant such as `LOCKED`, if the spec also has `state & LOCKED` or `state | LOCKED`. */
-function isUsedAsMask(t: Inference, name: ast.Expr): boolean {
-  const symbol = t.symbol(name);
-  const isUse = (e: ast.Expr): boolean =>
-    e.kind === "binary" && ["&", "& ~", "|"].includes(e.operator) && t.symbol(e.right) === symbol;
-  return symbol?.kind === "const" && t.resolved.spec.declarations.flatMap(expressionsIn).some(isUse);
 }

@@ -103,14 +103,24 @@ describe("`^` in a spec that uses bits", () => {
     invariant Bits: w & LOCKED <= (N & 1) + (K & 1) + (1 << N) + (w >> K)`;
   const errorsOf = (value: string) => refusal(actionSpec(`when ${value} > 0`, declarations));
 
-  it.each(["2 ^ N", "N ^ K", "K ^ N", "x ^ 2", "x ^ 3", "w ^ K", "N ^ w", "0x10 ^ x", "2 ^ WAITERS", "N ^ (K + 1)"])(
-    "refuses %s",
-    (value) => expect(errorsOf(value)).toEqual(["E0124 there is no operator for powers"]),
-  );
+  it.each([
+    "2 ^ N",
+    "N ^ K",
+    "K ^ N",
+    "x ^ 2",
+    "x ^ 3",
+    "w ^ K",
+    "N ^ w",
+    "0x10 ^ x",
+    "2 ^ WAITERS",
+    "N ^ (K + 1)",
+    "w ^ LOCKED",
+    "(2) ^ WAITERS",
+  ])("refuses %s", (value) => expect(errorsOf(value)).toEqual(["E0124 there is no operator for powers"]));
 
   it("refuses an exponent that a definition computes", () => expect(errorsOf("N ^ twice(K)")).toHaveLength(1));
 
-  it.each(["LOCKED", "WAITERS", "HIGH", "ALL", "1", "0b1", "(1 << x)", "bit(x)", "(x | 0)"])("takes w ^ %s", (mask) => {
+  it.each(["WAITERS", "HIGH", "ALL", "1", "0b1", "(1 << x)", "bit(x)", "(x | 0)"])("takes w ^ %s", (mask) => {
     expect(errorsOf(`w ^ ${mask}`)).toEqual([]);
   });
 });
