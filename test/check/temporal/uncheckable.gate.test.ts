@@ -52,6 +52,12 @@ it.each([
   });
 });
 
+it("names the claims that renumbering decides without it", async () => {
+  const model = counter("n += 1", `${CAUSES[0]}  invariant Natural: n >= 0`);
+  expect((await checked(model, { maxStates: 50 })).next).toContain("`--claim deadlock --claim Natural`");
+  expect((await checked(model, { claims: ["deadlock", "Natural"] })).status).toBe("holds");
+});
+
 it.each([
   ["forall c in 0..3: n == c ~> n > c", "fails"],
   ["forall id in 1..3: id in sent ~> id <= n", "holds"],

@@ -35,6 +35,15 @@ export function adviseOnSize(result: CheckResult, model: Outline, flags: Search[
   return suggestOnSize(result, model, flags).map(({ text }) => text);
 }
 
+/** A property that cannot be checked can also prevent the renumbering that would decide the other claims. */
+function adviseOnRefusal({ claims }: CheckResult, model: Outline, flags: Search["flags"]): string {
+  const open = claims.filter(({ status }) => status === "undecided").map(({ name }) => `--claim ${name}`);
+  const advice = adviseOnUncheckable(model);
+  return flags === "page" || open.length === 0
+    ? advice
+    : `${advice} To check the others alone, pass \`${open.join(" ")}\`.`;
+}
+
 /** Like `adviseOnSize`, with the edits and follow-ups of the lines. */
 export function suggestOnSize(result: CheckResult, model: Outline, flags: Search["flags"]): readonly Suggestion[] {
   const { cut, counts, status, bounded } = result;
@@ -43,7 +52,8 @@ export function suggestOnSize(result: CheckResult, model: Outline, flags: Search
   if (status === "incomplete" && isEnded && result.gaps !== undefined)
     return [printable({ text: ["Next:", ...new Set(result.gaps.map(({ repair }) => repair))].join(" ") })];
   const isRefused = result.claims.some((each) => each.kind === "property" && each.status === "not checked yet");
-  if (status === "incomplete" && isRefused) return [{ text: `Next: ${adviseOnUncheckable(model)}` }];
+  if (status === "incomplete" && isRefused)
+    return [printable({ text: `Next: ${adviseOnRefusal(result, model, flags)}` })];
   const search = searchOf(result, model, flags);
   if (cut === undefined && bounded?.isAlone) {
     if (status !== "incomplete") return [];
