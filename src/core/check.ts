@@ -71,7 +71,8 @@ function judge(
   search: Searched<State>,
   selected: readonly number[],
 ): { status: Status; claims: readonly ClaimResult[]; faults: readonly FaultResult[] } {
-  const claims = claimResults(engine, search, selected, new Map());
+  const ofLaterStages = new Map();
+  const claims = claimResults(engine, search, selected, ofLaterStages);
   const faults = search.verdicts.faults.map((each) =>
     faultResult(engine, each, pathToFault(engine.system, search, each)),
   );
