@@ -10,7 +10,11 @@ describe("the core alone agrees with a whole check", () => {
   // The bakery and the clocks of examples/ have no end, and need renumbering. Those of specs/ are bounded.
   const cases: [file: string, options: CoreOptions, status: string][] = [
     ["examples/dijkstra", { model: "whole", constants: { N: "2" }, claims: ["MutualExclusion"] }, "holds"],
-    ["examples/dijkstra", { model: "whole", constants: { N: "2", Hasty: "true" }, claims: ["MutualExclusion"] }, "fails"],
+    [
+      "examples/dijkstra",
+      { model: "whole", constants: { N: "2", Hasty: "true" }, claims: ["MutualExclusion"] },
+      "fails",
+    ],
     ["specs/bakery_bounded", { model: "two", claims: ["MutualExclusion"] }, "holds"],
     ["specs/broken/bakery_no_choosing", { model: "two", claims: ["MutualExclusion"] }, "fails"],
     ["specs/clocks", { model: "two", constants: { Events: "1" }, claims: ["ClockCondition"] }, "holds"],
@@ -49,7 +53,10 @@ it("prints a shortest trace", () => {
 it("reports an error of a step, an error of the text, and a constraint that cuts the search", () => {
   const overflow = checkText("spec Counter  var n: 0..1 = 0  action Add { n := n + 1 }");
   expect(overflow).toMatchObject({ status: "fails", report: expect.stringContaining("error in Add") });
-  expect(checkText(`${COUNTER}  invariant Low: m < 2`)).toMatchObject({ status: "invalid", report: expect.stringContaining("E0203") });
+  expect(checkText(`${COUNTER}  invariant Low: m < 2`)).toMatchObject({
+    status: "invalid",
+    report: expect.stringContaining("E0203"),
+  });
   const cut = checkText(`${COUNTER}  constraint Few: n < 1  invariant Low: n < 3`);
   expect(cut.report).toContain("Low: holds within Few");
 });
