@@ -35,16 +35,19 @@ it("an endless check stops by itself, and its line accepts the right spec but no
   expect((await check(modelOf(rounds(true) + line))).status).toBe("fails");
 });
 
-it("also stops if the bounds cut nothing, but renumbering leaves out a claim", async () => {
-  const model = modelOf(`spec S  var a: int = 0  var b: int = 0  channel c of bool
+it.each(["always possible Back: a == b", "property P: forall id in 1..2000: eventually k != id"])(
+  "also stops if the bounds cut nothing, but renumbering cannot decide `%s`",
+  async (claim) => {
+    const model = modelOf(`spec S  var a: int = 0  var b: int = 0  var k: 0..1 = 0  channel c of bool
     action A { when a == b  a += 1  send true to c }
     action B { receive m from c  b := a }
     invariant Ok: b <= a
-    always possible Back: a == b
+    ${claim}
     model ci { bounded messages 3 }`);
-  const { cut } = await check(model, { ...PLAIN, endlessBudget: 1, ...interruptAt(200_000) });
-  expect(cut?.kind).toBe("endless");
-});
+    const { cut } = await check(model, { ...PLAIN, endlessBudget: 1, ...interruptAt(200_000) });
+    expect(cut?.kind).toBe("endless");
+  },
+);
 
 describe("the budget does not end", () => {
   const SMALL = { ...PLAIN, endlessBudget: 1 };

@@ -9,6 +9,7 @@ import { present } from "../../../core/base/present.js";
 import type { StampVariant } from "../../../core/contracts/language.js";
 import type { Outline } from "../../../core/contracts/outline.js";
 import type { Bounded, CheckResult, ClaimResult, Cut } from "../../../core/contracts/result.js";
+import { isGranted } from "../../../core/verdict/grant-holds.js";
 import { listFinders } from "../../../core/verdict/trace.js";
 import { languageOf } from "../../../speed/language.js";
 import { carryRemarks } from "../renumbering/doubts.js";
@@ -98,8 +99,9 @@ export class Ladder {
 
   /** True if renumbering will end the check. A claim that it leaves out can keep the first search going for ever. */
   get hasWholeVariant(): boolean {
-    const variant = this.#renumbered?.variant;
-    return this.#isCovered && variant?.refused.length === 0 && variant.real === this.model;
+    const { variant, latest } = this.#renumbered ?? {};
+    const isDecided = latest?.found.claims.every((claim) => isGranted(claim) || claim.status === "not selected");
+    return this.#isCovered && variant?.refused.length === 0 && isDecided === true;
   }
 
   /** True if no bound cuts the variant, and it has each claim that can be violated. */
