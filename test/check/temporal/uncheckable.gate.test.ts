@@ -85,6 +85,11 @@ it("names an automaton that is too large for every graph", async () => {
   });
 });
 
+it("does not advise to check such a property for its other parts", async () => {
+  const { next } = await checked(wheel("[](x >= 0) /\\ \\E i \\in 0..13 : [](x # i)"), { maxStates: 5 });
+  expect(next).toMatch(/pass `--claim deadlock`\.$/);
+});
+
 it("does not refuse many operators that need no automaton", async () => {
   expect(await checked(wheel("\\E i \\in 0..13 : []<>(x = i)"))).toMatchObject({ status: "holds", early: [] });
 });

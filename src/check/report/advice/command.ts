@@ -51,7 +51,10 @@ export function formatProveCommand({ model }: Subject): string {
 
 /** Returns the line with the command that checks the claims which a holding model does not name. */
 export function adviseOnUnchecked(result: CheckResult, model: Outline | undefined): string[] {
-  const omitted = result.claims.filter(({ kind, status }) => kind !== "deadlock" && status === "not selected");
+  const isRefused = (name: string) => model?.claims.some((claim) => claim.name === name && claim.refusal);
+  const omitted = result.claims.filter(
+    ({ kind, name, status }) => kind !== "deadlock" && status === "not selected" && !isRefused(name),
+  );
   if (model?.chosen === undefined || result.status !== "holds" || omitted.length === 0) return [];
   const claims = [...new Set(omitted.map(({ name }) => name))];
   const command = formatCheckCommand({ model, claims, flags: {} }, {});

@@ -37,7 +37,9 @@ export function adviseOnSize(result: CheckResult, model: Outline, flags: Search[
 
 /** A property that cannot be checked can also prevent the renumbering that would decide the other claims. */
 function adviseOnRefusal({ claims }: CheckResult, model: Outline, flags: Search["flags"]): string {
-  const open = claims.filter(({ status }) => status === "undecided").map(({ name }) => `--claim ${name}`);
+  // The parts of one formula share its name.
+  const namesWith = (status: string) => new Set(claims.flatMap((each) => (each.status === status ? each.name : [])));
+  const open = Array.from(namesWith("undecided").difference(namesWith("not checked yet")), (name) => `--claim ${name}`);
   const advice = adviseOnUncheckable(model);
   return flags === "page" || open.length === 0
     ? advice
