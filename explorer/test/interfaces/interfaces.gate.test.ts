@@ -50,12 +50,12 @@ describe("a host", () => {
     expect(hosts.filter((path) => starts(path) && !callers.includes(path))).toEqual([
       // It has the statuses of TLC.
       "src/cli/tlc/search.ts",
-      // These find hints and notes for a grade that is decided.
-      "src/tools/lab/hint.ts",
-      "src/tools/lab/new-remarks.ts",
       // These are the searches that hosts lend.
       "src/node/check-within.ts",
       "src/node/proof-thread.ts",
+      // These find hints and notes for a grade that is decided.
+      "src/tools/lab/hint.ts",
+      "src/tools/lab/new-remarks.ts",
     ]);
   });
 });

@@ -73,7 +73,7 @@ export const ROWS: readonly Row[] = [
   {
     name: "steps: a swallowed line in a refined spec",
     kind: "search",
-    cause: "src/features/assembly/steps/compile.ts",
+    cause: "src/core/language/compile-warnings.ts",
     files: steps('refines Safe from "a.steps"', {
       others: { "a.steps": "spec Safe\nvar on: bool = false\naction Step {\n// if\vwhen not on\non := not on }" },
     }),

@@ -4,7 +4,7 @@ import type { Draws } from "./draws.js";
 import type { WithWords } from "./language/bit-words.js";
 
 /*
- * The interface between the engines and the searches. An engine provides a `TransitionSystem`, and a search explores it.
+ * The interface between the engines and the searches. An engine provides a `TransitionSystem` for a search.
  * States are opaque: the search uses only `hash` and `equals`.
  */
 
