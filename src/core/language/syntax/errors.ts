@@ -341,6 +341,13 @@ export function prefixNeedsParentheses(span: Span, prefix: string, operator: str
   });
 }
 
+export function foreignPower(span: Span): Diagnostic {
+  const hint =
+    "write `n * n`, or `1 << n` for a power of 2. For an exclusive or, write the right operand in bits: " +
+    "`n ^ 0b10`, `n ^ (m | 0)`, or `n ^ M` with `const M = 0b10`";
+  return error("E0124", span, "there is no operator for powers", { hint });
+}
+
 /** `span`: the word EXCEPT. */
 export function foreignExcept(span: Span): Diagnostic {
   return error("E0124", span, "there is no `EXCEPT`", {

@@ -1,7 +1,7 @@
-import { error } from "../../base/diagnostic.js";
 import { isBitOperator } from "../../model/bits.js";
 import type { AnySymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
+import { foreignPower } from "../syntax/errors.js";
 import type { Inference } from "./context.js";
 
 /*
@@ -9,14 +9,9 @@ import type { Inference } from "./context.js";
  * exponent is. The left one proves nothing: `0x10 ^ n` can be a power.
  */
 
-const HINT =
-  "write `n * n`, or `1 << n` for a power of 2. For an exclusive or, write the right operand in bits: " +
-  "`n ^ 0b10`, `n ^ (m | 0)`, or `n ^ M` with `const M = 0b10`";
-
 export function refusePower(t: Inference, { left, right, span }: ast.ExprNode<"binary">): void {
   const isOne = right.kind === "int" && right.value === 1;
-  if (isUsualBase(left) || !(isOne || isMask(t, right, [])))
-    t.report(error("E0124", span, "there is no operator for powers", { hint: HINT }));
+  if (isUsualBase(left) || !(isOne || isMask(t, right, []))) t.report(foreignPower(span));
 }
 
 function isUsualBase(e: ast.Expr): boolean {

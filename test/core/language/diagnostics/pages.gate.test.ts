@@ -80,9 +80,9 @@ function codesOfSource(): Map<string, Set<string>> {
 
 /** The typed model reports errors in the values of constants, which have codes of the model. */
 function partOf(path: string): string {
-  const [, top = "", inner = ""] = path.split("/");
-  if (top === "steps" && ["syntax", "service"].includes(inner)) return inner;
-  return top === "steps" || top === "typed" ? "model" : top;
+  if (/^src\/(core\/language\/syntax|tools\/editor\/format)\//.test(path)) return "syntax";
+  if (/^src\/(core\/(language|model|interpreter)|features\/(?!assembly))/.test(path)) return "model";
+  return /^src\/((core|tools)\/\w+|node\/conformance|[\w-]+)/.exec(path)?.[1] ?? path;
 }
 
 describe("the pages on errors", () => {

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { Source } from "../../../../src/core/base/source.js";
-import { format } from "../../../../src/tools/editor/format/print.js";
+import { Source } from "../../../src/core/base/source.js";
+import { format } from "../../../src/tools/editor/format/print.js";
 
 /*
  * Each file of format/ holds what somebody wrote, a line of dashes, and what the formatter makes of it. `-u` writes what
