@@ -77,10 +77,11 @@ export const applications = {
   tables,
 };
 
-function contenders({ root, jar, community }, cwd, job, { tlcOptions }) {
-  const ours = { name: "Everystep", run: () => checkModule(root, cwd, job) };
-  const tlc = { name: "TLC", run: () => runTlc({ jar, community }, cwd, { ...limited(cwd, job), tlcOptions }) };
-  return [ours, jar === undefined ? { name: "TLC", missing: "needs --tlc" } : tlc];
+function contenders(paths, cwd, job, { tlcOptions }) {
+  const ours = { name: "Everystep", run: () => checkModule(paths.root, cwd, job) };
+  const name = paths.peer === undefined ? "TLC" : "peer";
+  const other = { name, run: () => runTlc(paths, cwd, { ...limited(cwd, job), tlcOptions }) };
+  return [ours, (paths.jar ?? paths.peer) === undefined ? { name, missing: "needs --tlc" } : other];
 }
 
 /** TLC has no limit on states. So it gets a module with one more invariant, which ends the search. */

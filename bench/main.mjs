@@ -33,6 +33,9 @@ npm run bench -- --industrial FOLDER --tlc CLASSPATH
                                            also without TLC, and with --only search, memory or cores
 npm run bench -- --industrial . --only heavy
                                            instead: TLA+ modules that compute much in each state; needs no clone
+npm run bench -- --industrial FOLDER --only set-aside --peer "manyan -jit"
+                                           in place of TLC, another checker that takes its flags;
+                                           also with --only heavy, held-out or application
 npm run bench -- --against CLONE           in turns with another built clone of Everystep; may be repeated
 npm run bench -- --off NAME,NAME           in turns with a run without these shortcuts; may be repeated;
                                            both also with --examples or --industrial, in place of --tlc
@@ -49,6 +52,7 @@ const options = {
   long: { type: "boolean", default: false },
   peers: { type: "string", default: "" },
   tlc: { type: "string" },
+  peer: { type: "string" },
   tla: { type: "boolean", default: false },
   examples: { type: "string" },
   industrial: { type: "string" },
@@ -144,7 +148,7 @@ async function measureVariants(chosen, rounds, { against, off }, suite, clone) {
 
 async function measureSuite(chosen, rounds, given, { run, tables }, clone) {
   const [jar, community] = [given.tlc, given.community].map((path) => path && absolute(path));
-  const paths = { root, clone: resolve(clone), jar, community };
+  const paths = { root, clone: resolve(clone), jar, community, peer: given.peer };
   const results = [];
   for (const model of chosen) results.push({ model, outcomes: await run(model, paths, rounds, report) });
   return { parts: [tables(results)], results };

@@ -59,14 +59,16 @@ export async function inCopyOf(folder, use) {
 }
 
 /**
- * @param {{ jar: string, community?: string }} paths `community`: a folder or a jar with further modules
+ * @param {{ jar?: string, community?: string, peer?: string }} paths
+ *   `community`: a folder or a jar with further modules; `peer`: the command of a checker that runs in place of TLC
  * @param {string} cwd
  * @param {import("./ours.mjs").Job} job
  */
 export async function runTlc(paths, cwd, { module, config, workers, seconds, maxStates, tlcOptions = [] }) {
   const options = ["-workers", String(workers), "-checkpoint", "0", "-config", `${config}.cfg`];
-  const args = [...tlcArguments(paths, cwd), ...options, ...tlcOptions, module];
-  return readRun(await measured("java", args, { cwd, seconds }), seconds, maxStates);
+  const [program, ...first] = paths.peer?.split(" ") ?? ["java", ...tlcArguments(paths, cwd)];
+  const args = [...first, ...options, ...tlcOptions, module];
+  return readRun(await measured(program, args, { cwd, seconds }), seconds, maxStates);
 }
 
 /** Returns the arguments of `java` that start TLC. */
