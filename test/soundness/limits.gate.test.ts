@@ -15,6 +15,9 @@ describe("a limit of Everystep is no error of a TLA+ spec", () => {
   it.each([
     ["a recursion that counts down", DEEP],
     ["one that counts up", recursion("LET m == n + 1 IN IF m > 100000 THEN 1 ELSE 1 + F(m)", "F(x)")],
+    ["one whose guard is an operand", recursion("1 + IF n = 0 THEN 0 ELSE F(n - 1)", "F(x + 100000)")],
+    ["one that ends at a multiple", recursion("IF n % 20000 = 0 THEN 1 ELSE 1 + F(n + 1)", "F(x + 1)")],
+    ["one that turns round", recursion("IF n = 0 THEN 1 ELSE 1 + F(IF n < 15000 THEN n + 1 ELSE 0)", "F(x + 1)")],
     ["a recursive function", "f[n \\in Nat] == IF n = 0 THEN x ELSE f[n - 1] Inv == f[100000] >= 0"],
     ["a large set", `Inv == ${HUGE}`],
     ["a long sequence", "Inv == Len([n \\in 1..99999999 |-> x]) > 0"],
@@ -29,6 +32,7 @@ describe("a limit of Everystep is no error of a TLA+ spec", () => {
     ["an endless recursion", ENDLESS],
     ["one without a guard", recursion("1 + F(n - 1)", "F(x + 1000000)")],
     ["one in a circle", recursion("IF n = 7 THEN 1 ELSE 1 + F((n + 1) % 5)", "F(x)")],
+    ["one that skips each multiple", recursion("IF n % 6 = 0 THEN 1 ELSE 1 + F(n + 2)", "F(2 * x + 1)")],
     ["one that gets stuck near its end", recursion("IF n = 0 THEN 1 ELSE 1 + F((n + 1) \\div 2)", "F(x + 1000)")],
     ["one in its own guard", recursion("IF F(n + 1) = 0 THEN 0 ELSE 1", "F(x)")],
     ["an overflow", "Inv == 2147483647 + x > 0"],

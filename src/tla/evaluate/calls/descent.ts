@@ -2,7 +2,7 @@ import { isStackOverflow } from "../../../core/base/limits.js";
 import type { Span } from "../../../core/base/source.js";
 import { EvaluationFault } from "../../../core/contracts/transition-system.js";
 import type { Expr } from "../../core.js";
-import { armsOf, childrenOf, guardsOf } from "../../expressions.js";
+import { armsOf, childrenOf, guardsOf, namesBoundBy, nativeNameOf } from "../../expressions.js";
 import {
   cardinality,
   explicitDomain,
@@ -110,7 +110,15 @@ function operandsOfGuards(expr: Expr, isGuard = false): readonly (readonly Expr[
     return operandsOfGuards(expr.body, isGuard).map((operands) => operands.map((body) => ({ ...expr, body })));
   if (expr.kind === "and" || expr.kind === "or") return expr.items.flatMap((item) => operandsOfGuards(item, true));
   if (isGuard && expr.kind === "unary") return operandsOfGuards(expr.operand, true);
-  if (isGuard && (expr.kind === "binary" || expr.kind === "call")) return [childrenOf(expr).slice(0, 2)];
+  if (isGuard && (expr.kind === "binary" || expr.kind === "call")) {
+    const operands = childrenOf(expr).slice(0, 2);
+    // A remainder can also reach a smaller number by rising to its divisor.
+    const remainders = operands.filter((each) => nativeNameOf(each) === "%");
+    return [operands, ...remainders.map((each) => [each, ...childrenOf(each).slice(1)])];
+  }
   const guards = guardsOf(expr).flatMap((guard) => operandsOfGuards(guard, true));
-  return [...guards, ...armsOf(expr).flatMap((arm) => operandsOfGuards(arm, isGuard))];
+  if (guards.length > 0) return [...guards, ...armsOf(expr).flatMap((arm) => operandsOfGuards(arm, isGuard))];
+  // An operand can have a guard, as in `1 + IF …`. One that reads a bound name cannot be measured.
+  const hasScope = expr.kind === "instance" || namesBoundBy(expr).length > 0;
+  return hasScope ? [] : childrenOf(expr).flatMap((child) => operandsOfGuards(child));
 }
