@@ -16,10 +16,10 @@ describe("check", () => {
   it("says how a trace becomes a run, unless it has a loop", () => {
     const spec = "spec S  var x: 0..2 = 0  action Up { x := (x + 1) mod 3 }";
     const { stdout, cwd } = check(`${spec}  invariant Low: x < 2`, "--out", "bug.run");
-    expect(stdout).toContain("save it with `check --out`, and type `run` in `step --from`.");
+    expect(stdout).toContain("add `--out bug.run`. Then type `run` in `everystep step SPEC --from bug.run`.");
     const stepped = everystep(["step", "a.steps", "--from", "bug.run"], { cwd, input: "run\n" });
     expect(stepped.stdout).toContain("run walk {\n  Up\n  Up\n  fails Low\n}");
-    expect(check(`${spec}  property Top: eventually x == 2`).stdout).not.toContain("step --from");
+    expect(check(`${spec}  property Top: eventually x == 2`).stdout).not.toContain("--from bug.run");
   });
 
   it("exits with 2 and a hint for what the spec does not have", () => {

@@ -9,5 +9,5 @@ export function adviseOnRun(result: CheckResult): string[] {
   if (result.language === "tla" || trace === undefined || trace.arbitrary || trace.omitted) return [];
   const claim = result.claims.find((each) => each.trace === trace && each.status === "fails");
   if (claim === undefined || claim.linearizable || !NAMED_BY_RUNS.includes(claim.kind)) return [];
-  return ["To keep the trace as a test, save it with `check --out`, and type `run` in `step --from`."];
+  return ["To keep the trace as a test, add `--out bug.run`. Then type `run` in `everystep step SPEC --from bug.run`."];
 }
