@@ -133,8 +133,7 @@ export class Counter {
     const of: Type = { kind: "range", low: 1, high, ...(highBound !== high && { highBound }) };
     this.#count = { kind: "option", of };
     const type: Type = key ? { kind: "function", key: this.#keysFor(key.type), value: this.#count } : this.#count;
-    this.slot = t.variable("waited", type, key ? t.emptyMap(type) : t.none(of)).slot;
-    t.variables[this.slot] = { ...present(t.variables[this.slot]), scope: { kind: "hidden", labels: [] } };
+    this.slot = t.hiddenVariable("waited", type, key ? t.emptyMap(type) : t.none(of)).slot;
     this.#t = t;
   }
 

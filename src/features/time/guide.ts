@@ -1,9 +1,8 @@
-import { present } from "../../core/base/present.js";
 import type { TraceStep } from "../../core/contracts/trace-step.js";
 import { NOW_SLOT } from "../../core/language/lower/time/lower.js";
 import type { Model } from "../../core/language/model.js";
 import { Builder } from "../../core/model/build/terms.js";
-import type { Block, Expr, Type } from "../../core/model/ir.js";
+import type { Block, Expr } from "../../core/model/ir.js";
 import { INT } from "../../core/model/terms.js";
 import { replaceStatements } from "../../core/model/visit.js";
 
@@ -25,15 +24,10 @@ export function guidedBy(trace: readonly TraceStep[], original: Model): Model {
       instants.push(ticks);
     }
   }
-  const hidden = (name: string, type: Type, initial: Expr) => {
-    const added = t.variable(name, type, initial);
-    t.variables[added.slot] = { ...present(t.variables[added.slot]), scope: { kind: "hidden", labels: [] } };
-    return added;
-  };
   const now = t.place({ slot: NOW_SLOT, path: [] });
-  const start = hidden("start", { kind: "int", instant: "start#" }, now);
+  const start = t.hiddenVariable("start", { kind: "int", instant: "start#" }, now);
   // The position of the next step, or 0 after a step that the trace lacks.
-  const next = hidden("next", { kind: "range", low: 0, high: names.length + 1 }, t.number(1));
+  const next = t.hiddenVariable("next", { kind: "range", low: 0, high: names.length + 1 }, t.number(1));
   const dueBy = (slack: number): Expr => {
     const elements = [...instants, ticks].map((instant) => t.number(instant + slack));
     return t.plus(

@@ -4,7 +4,7 @@ import { aged, atLeast, hasInstants, type Spans } from "../../core/language/lowe
 import { NOW_SLOT } from "../../core/language/lower/time/lower.js";
 import type { Hold, Model } from "../../core/language/model.js";
 import { isTemporary } from "../../core/model/analysis/scopes.js";
-import { Builder, blockOf, type Callable } from "../../core/model/build/terms.js";
+import { addHiddenBit, Builder, blockOf, type Callable } from "../../core/model/build/terms.js";
 import type { Access, Action, Block, Deadline, Expr, ExprNode, Statement } from "../../core/model/ir.js";
 import { slotsWrittenIn } from "../../core/model/program/program.js";
 import { replaceExprs } from "../../core/model/replace.js";
@@ -225,16 +225,11 @@ function unlessIdle(isIdle: Expr, mayIdle: boolean, t: Builder): Block {
     mayIdle ? [] : [t.statement("when", { condition: t.not(condition), isSilent: true })];
   const isEndless = isAboutSteps("property", t.model);
   if (!isEndless && !t.model.claims.some(({ kind }) => kind === "step invariant")) return unless(isIdle);
-  const flag = (name: string) => {
-    const added = t.variable(name, BOOL, t.truth(false));
-    t.variables[added.slot] = { ...present(t.variables[added.slot]), scope: { kind: "hidden", labels: [] } };
-    return added;
-  };
-  const idled = flag("idled");
+  const idled = addHiddenBit("idled", t);
   const last = idled.put(t.truth(true));
   const idle = [...unless(idled.get()), isEndless ? t.statement("either", { branches: [[last], []] }) : last];
   // No other step changes this, as none changes `now`. So a tick never stutters, and never counts as another step.
-  const isOdd = isEndless || isAboutSteps("step invariant", t.model) ? [flag("odd")] : [];
+  const isOdd = isEndless || isAboutSteps("step invariant", t.model) ? [addHiddenBit("odd", t)] : [];
   return [t.branch(isIdle, idle), ...isOdd.map((each) => each.put(t.not(each.get())))];
 }
 

@@ -184,6 +184,13 @@ export class Builder extends Terms {
       blank: () => this.statement("assign", { ...own(), value: this.check(initial, type), implicit: "blank" }),
     };
   }
+
+  /** Adds a hidden variable that belongs to no process. */
+  hiddenVariable(name: string, type: Type, initial: Expr): AddedVariable {
+    const added = this.variable(name, type, initial);
+    this.variables[added.slot] = { ...present(this.variables[added.slot]), scope: { kind: "hidden", labels: [] } };
+    return added;
+  }
 }
 
 /** Returns the statements that `write` appends. */
@@ -194,7 +201,5 @@ export function blockOf(write: (out: Statement[]) => void): Block {
 }
 
 export function addHiddenBit(name: string, t: Builder): AddedVariable {
-  const bit = t.variable(name, BOOL, t.truth(false));
-  t.variables[bit.slot] = { ...present(t.variables[bit.slot]), scope: { kind: "hidden", labels: [] } };
-  return bit;
+  return t.hiddenVariable(name, BOOL, t.truth(false));
 }
