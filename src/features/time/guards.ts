@@ -4,7 +4,7 @@ import { Refusal } from "../../core/language/lower/time/errors.js";
 import { AccessWalk } from "../../core/model/analysis/accesses.js";
 import { readsOf } from "../../core/model/analysis/live-locals.js";
 import type { Builder } from "../../core/model/build/terms.js";
-import type { Access, Block, Expr, Model, Statement, StatementNode } from "../../core/model/ir.js";
+import type { Block, Expr, Model, Statement, StatementNode } from "../../core/model/ir.js";
 import { slotsWrittenIn } from "../../core/model/program/program.js";
 import { BOOL, patternOf, setOf } from "../../core/model/terms.js";
 import { hasStatement, withChildren } from "../../core/model/visit.js";
@@ -100,7 +100,7 @@ export class Guards {
           t.node("let", BOOL, { pattern: statement.pattern, value: read(statement.value), body }),
         );
       case "assign": {
-        const value = read(this.#updated(t.place({ slot: statement.slot, path: [] }), statement.path, statement.value));
+        const value = read(t.updated(t.place({ slot: statement.slot, path: [] }), statement.path, statement.value));
         const { binding, value: name } = t.name(present(t.variables[statement.slot]).type);
         const after = this.#block(rest, { ...past, changed: new Map(past.changed).set(statement.slot, name) });
         return unlessFalse(after, (body) => t.node("let", BOOL, { pattern: patternOf(binding), value, body }));
@@ -188,16 +188,6 @@ export class Guards {
     // `range` leaves out `none`.
     if (message.kind !== "option") return t.quantify("exists", t.builtin("range", setOf(message), mailbox()), accepts);
     return t.quantify("exists", t.positions(mailbox()), (index) => t.let(t.element(mailbox(), index), accepts));
-  }
-
-  #updated(whole: Expr, [access, ...path]: readonly Access[], value: Expr): Expr {
-    const { t } = this;
-    if (access === undefined) return value;
-    const target = whole.type.kind === "option" ? t.node("require", whole.type.of, { operand: whole }) : whole;
-    const part = this.#updated(t.renamed(t.into(whole, access)), path, value);
-    if (access.kind === "field") return t.withField(target, access.field, part);
-    if (access.kind === "key") return t.withKey(target, access.key, part);
-    return t.node("withElement", target.type, { target, index: access.index, value: part });
   }
 
   /** Returns the value that an expression has after `past`, in terms of the state before the step. */

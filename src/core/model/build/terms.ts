@@ -130,10 +130,24 @@ export class Builder extends Terms {
   }
 
   into(whole: Expr, access: ir.Access): Expr {
-    const target = whole.type.kind === "option" ? this.node("require", whole.type.of, { operand: whole }) : whole;
+    const target = this.#required(whole);
     if (access.kind === "key") return this.apply(target, access.key);
     if (access.kind === "field") return this.field(target, access.field);
     return this.element(target, access.index);
+  }
+
+  /** Returns a copy of `whole` that has `value` at the path. */
+  updated(whole: Expr, [access, ...path]: readonly ir.Access[], value: Expr): Expr {
+    if (access === undefined) return value;
+    const target = this.#required(whole);
+    const part = this.updated(this.renamed(this.into(whole, access)), path, value);
+    if (access.kind === "field") return this.withField(target, access.field, part);
+    if (access.kind === "key") return this.withKey(target, access.key, part);
+    return this.node("withElement", target.type, { target, index: access.index, value: part });
+  }
+
+  #required(value: Expr): Expr {
+    return value.type.kind === "option" ? this.node("require", value.type.of, { operand: value }) : value;
   }
 
   /** Returns the expression that reads a place. */

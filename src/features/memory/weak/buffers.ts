@@ -11,7 +11,7 @@ import { memberBinders } from "../../../core/model/steps.js";
 import { hasPart, statementsIn, withChildren } from "../../../core/model/visit.js";
 import { withoutAtomicAccesses } from "../accesses.js";
 import type { ProcessStore, Store } from "../store.js";
-import { updated, type Write, Writes } from "./writes.js";
+import { type Write, Writes } from "./writes.js";
 
 /*
  * Total store order. A write joins the queue of its process, which reads memory with that queue applied. A weakly fair
@@ -114,7 +114,7 @@ export class Buffers implements Store {
     const { binding: accumulator, value: soFar } = t.name(initial.type);
     const [binder, waiting] = this.eachWrite(queue.get());
     const apply = (write: Write) =>
-      write.slot === slot ? t.check(updated(t, soFar, write.path, write.value), initial.type) : undefined;
+      write.slot === slot ? t.check(t.updated(soFar, write.path, write.value), initial.type) : undefined;
     const body = this.writes.match(waiting, apply, soFar);
     return t.node("fold", initial.type, { accumulator, initial, binder, body, viewOf: slot });
   }

@@ -10,7 +10,7 @@ import { beforeJumps, replaceStatements } from "../../../core/model/visit.js";
 import { isWait } from "../accesses.js";
 import { inRunningOrder } from "../split-steps.js";
 import { type Buffer, Buffers } from "./buffers.js";
-import { updated, type Write } from "./writes.js";
+import type { Write } from "./writes.js";
 
 /**
  * Lamport's safe registers. A write is in progress while it is in the queue, and the rewriting makes its process wait.
@@ -30,7 +30,7 @@ export class SafeRegisters extends Buffers {
     const inside = write.path.slice(cell.path.length);
     return blockOf((out) => {
       const value =
-        inside.length > 0 ? updated(t, t.bind(this.peek(cell, buffer), out), inside, write.value) : write.value;
+        inside.length > 0 ? t.updated(t.bind(this.peek(cell, buffer), out), inside, write.value) : write.value;
       const append = this.append({ ...cell, value }, buffer);
       if (!this.#isAtomic(cell)) out.push(this.#requireAlone(cell, buffer.process), ...append);
       // Only a crash can find a write in progress, which it must not overtake.

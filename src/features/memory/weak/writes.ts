@@ -2,7 +2,7 @@ import { present } from "../../../core/base/present.js";
 import { KEY_GAP } from "../../../core/contracts/memory/buffers.js";
 import { keysOf, type Place, withKeys } from "../../../core/model/analysis/cells.js";
 import type { Builder } from "../../../core/model/build/terms.js";
-import { type Access, componentsOf, type Expr, type Pattern, type Type, unwrapped } from "../../../core/model/ir.js";
+import { componentsOf, type Expr, type Pattern, type Type, unwrapped } from "../../../core/model/ir.js";
 import { INT, WILDCARD } from "../../../core/model/terms.js";
 
 export interface Write extends Place {
@@ -60,14 +60,4 @@ export class Writes {
     const arms = [...this.arms(build), { pattern: WILDCARD, body: otherwise }];
     return this.t.node("match", otherwise.type, { subject, arms });
   }
-}
-
-/** Returns a copy of `whole` that has `value` at the path. */
-export function updated(t: Builder, whole: Expr, [access, ...rest]: readonly Access[], value: Expr): Expr {
-  if (access === undefined) return value;
-  const target = whole.type.kind === "option" ? t.node("require", whole.type.of, { operand: whole }) : whole;
-  const part = updated(t, t.into(target, access), rest, value);
-  if (access.kind === "key") return t.withKey(target, access.key, part);
-  if (access.kind === "field") return t.withField(target, access.field, part);
-  return t.node("withElement", target.type, { target, index: access.index, value: part });
 }
