@@ -8,6 +8,8 @@ import type { Block, Model, Process } from "./ir.js";
  * - A state in which only crashes are enabled is a deadlock: see `TransitionSystem.hasCrashes`.
  */
 
+type Change = (block: Block) => Block;
+
 function branchesIn([first]: Block): readonly Block[] {
   return first?.kind === "either" && first.hasCrash ? first.branches : [];
 }
@@ -30,13 +32,18 @@ export function hasCrashes({ processes }: Model): boolean {
   return processes.some(crashBlockOf);
 }
 
+/** Changes the body of a label as it is written, and then its copy of `on crash`, if it has one. */
+export function withStepAndCrash(body: Block, ofStep: Change, ofCrash: Change): Block {
+  const [first] = body;
+  if (first?.kind !== "either" || !first.hasCrash) return ofStep(body);
+  return [{ ...first, branches: [ofStep(withoutCrash(body)), ofCrash(crashIn(body))] }];
+}
+
 /** Returns the process with `on crash` changed at each label. */
-export function withCrashChanged(process: Process, change: (crash: Block) => Block): Process {
-  const labels = process.labels.map((label) => {
-    const [first] = label.body;
-    if (first?.kind !== "either" || !first.hasCrash) return label;
-    const branches = first.branches.map((branch, at) => (at === 0 ? branch : change(branch)));
-    return { ...label, body: [{ ...first, branches }] };
-  });
+export function withCrashChanged(process: Process, change: Change): Process {
+  const labels = process.labels.map((label) => ({
+    ...label,
+    body: withStepAndCrash(label.body, (step) => step, change),
+  }));
   return { ...process, labels };
 }

@@ -1,4 +1,5 @@
 import { present } from "../../core/base/present.js";
+import { withStepAndCrash } from "../../core/model/crashes.js";
 import type { Block, Expr, Label, Process, Statement, StatementNode } from "../../core/model/ir.js";
 import { BOOL, readBinding } from "../../core/model/terms.js";
 import { statementsIn, withParts } from "../../core/model/visit.js";
@@ -52,10 +53,7 @@ class StepRewriter {
 
   rewrite(body: Block, mayOpen: boolean): Block {
     const rewriteStep = (step: Block): Block => this.#insert(step, mayOpen ? this.#open() : []);
-    const [first] = body;
-    if (first?.kind !== "either" || !first.hasCrash) return rewriteStep(body);
-    const [step, crash] = [present(first.branches[0]), present(first.branches[1])];
-    return [{ ...first, branches: [rewriteStep(step), this.#insert(crash, this.#abandon())] }];
+    return withStepAndCrash(body, rewriteStep, (crash) => this.#insert(crash, this.#abandon()));
   }
 
   /** Inserts `update` where a branch ends or returns. The rest of a block after a return ends the step. */

@@ -3,7 +3,7 @@ import type { Cells } from "../../core/model/analysis/cells.js";
 import type { LabelPlace, MemorySettings, Pause } from "../../core/model/analysis/settings.js";
 import { isAmong } from "../../core/model/analysis/settings.js";
 import type { Builder } from "../../core/model/build/terms.js";
-import { crashIn, withoutCrash } from "../../core/model/crashes.js";
+import { withoutCrash, withStepAndCrash } from "../../core/model/crashes.js";
 import type { Access, Block, Expr, Label, Process, Statement } from "../../core/model/ir.js";
 import { beforeJumps, statementsIn, withParts } from "../../core/model/visit.js";
 import { Accesses, isAtomicAccess, isChoice, isWait } from "./accesses.js";
@@ -50,13 +50,10 @@ export class StepSplitter {
   }
 
   #label(label: Label, process: number, at: number): Label {
-    const [first] = label.body;
-    if (first === undefined) return label;
+    if (label.body.length === 0) return label;
     const log = isAmong(this.splitSteps, process, at) ? this.#logs.get(process) : undefined;
-    const step = this.#step(label, process, at, log);
-    if (first.kind !== "either" || !first.hasCrash) return { ...label, body: step };
-    const crash = [...(log?.clear() ?? []), ...this.#whole(crashIn(label.body), process)];
-    return { ...label, body: [{ ...first, branches: [step, crash] }] };
+    const ofCrash = (crash: Block): Block => [...(log?.clear() ?? []), ...this.#whole(crash, process)];
+    return { ...label, body: withStepAndCrash(label.body, () => this.#step(label, process, at, log), ofCrash) };
   }
 
   #step(label: Label, process: number, at: number, log: Log | undefined): Block {

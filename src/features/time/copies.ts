@@ -4,7 +4,7 @@ import { Refusal } from "../../core/language/lower/time/errors.js";
 import type { Model } from "../../core/language/model.js";
 import { isTemporary } from "../../core/model/analysis/scopes.js";
 import { Builder, blockOf } from "../../core/model/build/terms.js";
-import { withoutCrash } from "../../core/model/crashes.js";
+import { crashIn, withoutCrash, withStepAndCrash } from "../../core/model/crashes.js";
 import type { Action, Block, Expr, Label, Statement, StatementNode, StepReference } from "../../core/model/ir.js";
 import { fairChoicesOf } from "../../core/model/program/fair-choices.js";
 import { slotsWrittenIn } from "../../core/model/program/program.js";
@@ -74,9 +74,8 @@ function sureTransfersIn(body: Block, { channels }: Model): readonly StatementNo
 
 /** True if a crash, a loss, or another step or instance may lead to the same label or the same lengths of mailboxes. */
 function mayLookLikeOther(step: Action | Label, model: Model): boolean {
-  const [first] = step.body;
   if (!("parameters" in step)) {
-    const ofCrash = first?.kind === "either" && first.hasCrash ? first.branches.slice(1).flatMap(targetsIn) : [];
+    const ofCrash = targetsIn(crashIn(step.body));
     return targetsIn(withoutCrash(step.body)).some((target) => ofCrash.includes(target));
   }
   const others = allSteps(model).flatMap((each) => (each === step ? [] : statementsIn(each.body)));
@@ -128,10 +127,8 @@ export function withCopiesMarked(model: Model, copies: ReadonlySet<number>): Mod
     });
   };
   const marked = withBodies(model, (body, label) => {
-    const [first] = body;
-    if (!hasStatement(withoutCrash(body), isCopy)) return body;
-    if (first?.kind !== "either" || !first.hasCrash) return mark(body, label);
-    return [{ ...first, branches: first.branches.with(0, mark(withoutCrash(body), label)) }];
+    const markStep = (step: Block): Block => (hasStatement(step, isCopy) ? mark(step, label) : step);
+    return withStepAndCrash(body, markStep, (crash) => crash);
   });
   return t.complete({ ...marked, arms });
 }

@@ -3,6 +3,7 @@ import { isUnboundedInt } from "../../../core/contracts/types.js";
 import type { Model } from "../../../core/language/model.js";
 import { keysOf, type Place } from "../../../core/model/analysis/cells.js";
 import { blockOf } from "../../../core/model/build/terms.js";
+import { withStepAndCrash } from "../../../core/model/crashes.js";
 import type { Action, Binder, Block, Expr, Statement, StatementNode } from "../../../core/model/ir.js";
 import { unwrapped } from "../../../core/model/ir.js";
 import { BOOL, INT } from "../../../core/model/terms.js";
@@ -84,19 +85,17 @@ export class SafeRegisters extends Buffers {
   }
 
   override finish(model: Model): Model {
-    const processes = model.processes.map((process, index) => ({
-      ...process,
-      labels: process.labels.map((label) => ({ ...label, body: this.#checkedStep(label.body, index) })),
-    }));
+    const processes = model.processes.map((process, index) => {
+      const check = (block: Block): Block => this.#checkedStep(block, index);
+      const labels = process.labels.map((label) => ({ ...label, body: withStepAndCrash(label.body, check, check) }));
+      return { ...process, labels };
+    });
     return super.finish({ ...model, processes });
   }
 
   /** The write of an atomic step takes no time, but can still fall into that of another process. */
   #checkedStep(body: Block, process: number): Block {
     const { t } = this;
-    const [first] = body;
-    if (first?.kind === "either" && first.hasCrash)
-      return [{ ...first, branches: first.branches.map((branch) => this.#checkedStep(branch, process)) }];
     const statements = inRunningOrder(body);
     const lastWait = statements.findLastIndex(isWait);
     const atStart: Statement[] = [];
