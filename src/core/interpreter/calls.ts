@@ -114,8 +114,7 @@ function addBranches(
     const { names, own, within } = present(kinds.at(frame.isCrash ? -1 : transition));
     const calls = names.map(({ name }) => ({ name, args }));
     if (within !== undefined) {
-      const before = system.frame(state);
-      for (const { binding, value } of frame.boundOf(bindings)) before.bind(binding, value);
+      const before = system.frame(state).bindAll(frame.boundOf(bindings));
       present(calls[0]).args = [...args, ...argumentsOf(within.call, within.parameters, before)];
     }
     branches.push({

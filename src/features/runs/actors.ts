@@ -3,7 +3,7 @@ import type { Datum } from "../../core/contracts/datum.js";
 import { isSame } from "../../core/contracts/datum.js";
 import { catchFault } from "../../core/contracts/transition-system.js";
 import { forEachChoice } from "../../core/interpreter/semantics/binders.js";
-import { Frame, newEnvironment } from "../../core/interpreter/semantics/frame.js";
+import { Frame } from "../../core/interpreter/semantics/frame.js";
 import { readsState } from "../../core/model/analysis/levels.js";
 import {
   type Binder,
@@ -126,7 +126,7 @@ export function mayHaveArguments(binders: readonly Binder[], given: Given["argum
   const isAbsent = () =>
     forEachChoice(
       constant,
-      new Frame(program, [], newEnvironment(program)),
+      new Frame(program),
       (values) =>
         left-- > 0 &&
         values.some((value, index) => wanted[index] !== undefined && !isSame(toDatum(value), wanted[index])),

@@ -10,7 +10,7 @@ import { interpret } from "../../core/interpreter/engine.js";
 import { explainPredicate } from "../../core/interpreter/explain/predicate.js";
 import { evaluateConstants } from "../../core/interpreter/semantics/abstract-program.js";
 import { evaluate } from "../../core/interpreter/semantics/expressions.js";
-import { Frame, newEnvironment, type State } from "../../core/interpreter/semantics/frame.js";
+import { Frame, type State } from "../../core/interpreter/semantics/frame.js";
 import { programOf } from "../../core/interpreter/semantics/program.js";
 import { compileExpressions } from "../../core/language/compile-queries.js";
 import { MAX_REPEATED, notAClaimOfRuns, notACount, runTooLong } from "../../core/language/errors/runs.js";
@@ -109,7 +109,7 @@ function compileLine(line: ast.RunLine, text: string, model: Model, context: Run
     const expr = context.exprOf(line.condition);
     const written = text.slice(line.condition.span.start - span.start);
     if (expr.type.kind !== "bool") errors.push(notACondition(line.condition.span, written, typeName(expr.type)));
-    const explain = (state: State) => explainPredicate(expr, new Frame(program, state.values, newEnvironment(program)));
+    const explain = (state: State) => explainPredicate(expr, new Frame(program, state.values));
     return { kind: line.kind, text, span, condition: queryOf(expr, program), explain };
   }
   const claim = line.claim.text;

@@ -175,7 +175,7 @@ function formatSays(
   for (const [at, pattern] of patterns.entries()) matches(pattern, present(parameters[at]), after);
   bindMember(running, after);
   const named = (frame.trail ?? []).filter((event) => event.kind === "name");
-  for (const { binding, value } of named) after.bind(binding, value);
+  after.bindAll(named);
   eachTemplateExpr(template, (part) => bindNamesakes(part, named, after));
   const said = withinTextWork(template, () => {
     const cleared = withClearedLocals(template, after, frame, code);

@@ -289,6 +289,11 @@ export class Frame {
     this.environment[binding.number] = value;
   }
 
+  bindAll(names: ExprAtom["names"]): this {
+    for (const { binding, value } of names) this.bind(binding, value);
+    return this;
+  }
+
   /** Returns those of the names that are bound, with their values. */
   boundOf(bindings: readonly Binding[]): ExprAtom["names"] {
     return bindings.flatMap((binding) => {

@@ -48,9 +48,7 @@ export class InterpretedChoices implements FairChoices<State> {
   stutteringIn(state: State, actors = this.stutteringActors(state)): readonly number[] {
     return this.stutteringOf(actors, (atom) => {
       const { expr, names } = present(this.atoms[atom]);
-      const frame = new Frame(this.#program, state.values);
-      for (const { binding, value } of names) frame.bind(binding, value);
-      return holds(expr, frame);
+      return holds(expr, new Frame(this.#program, state.values).bindAll(names));
     });
   }
 

@@ -58,8 +58,7 @@ export class Atoms {
 
   evaluate(atom: number, before: State, after: State | undefined): Truth {
     const { expr, names, is, has } = present(this.all[atom]);
-    const frame = new Frame(this.#program, before.values, undefined, after?.values);
-    for (const { binding, value } of names) frame.bind(binding, value);
+    const frame = new Frame(this.#program, before.values, undefined, after?.values).bindAll(names);
     return resultOrFault(() => {
       if (has !== undefined) return contains(expr, has, frame);
       const value = evaluate(expr, frame);

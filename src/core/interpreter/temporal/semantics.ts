@@ -143,9 +143,7 @@ export class InterpretedSemantics implements TemporalSemantics<State> {
   }
 
   #frame(names: ExprPart["names"], before: State, after?: State): Frame {
-    const frame = new Frame(this.#system.program, before.values, undefined, after?.values);
-    for (const { binding, value } of names) frame.bind(binding, value);
-    return frame;
+    return new Frame(this.#system.program, before.values, undefined, after?.values).bindAll(names);
   }
 
   #actor(after: Frame, transition: number, running: RunningProcess | undefined): number {
