@@ -189,10 +189,6 @@ function formatSays(
 }
 
 /**
- * Formats the first sentence whose condition is true; undefined if there is none. An expression that cannot be
- * evaluated is replaced by the reason. A condition with a name that this branch has not bound is false.
- */
-/**
  * Several branches of a step may bind the same name, and a template means the one on this branch. If its type differs,
  * the name can be shown but not used in an expression.
  */

@@ -7,6 +7,10 @@ import { wordsOf } from "../../model/values/words.js";
 import { evaluate } from "./expressions.js";
 import { type Frame, UnboundName } from "./frame.js";
 
+/**
+ * Formats the first sentence whose condition is true; undefined if there is none. An expression that cannot be
+ * evaluated is replaced by the reason. A condition with a name that this branch has not bound is false.
+ */
 export function formatTemplate({ parts, condition, otherwise }: Template, frame: Frame): string | undefined {
   try {
     if (condition === undefined || evaluate(condition, frame) === true)
