@@ -1,6 +1,6 @@
 import { ORDERS } from "../base/channel-order.js";
 import { present } from "../base/present.js";
-import type { Span } from "../base/source.js";
+import { isInside, type Span } from "../base/source.js";
 import {
   type CallBranch,
   type Calls,
@@ -237,8 +237,8 @@ function choicesOfCopies(copies: readonly Label[]): readonly Parameter[] {
   });
 }
 
-function boundWithin({ start, end }: Span, body: Block): ReadonlySet<Binding> {
-  const own = statementsIn(body).filter(({ span }) => start <= span.start && span.end <= end);
+function boundWithin(outer: Span, body: Block): ReadonlySet<Binding> {
+  const own = statementsIn(body).filter(({ span }) => isInside(span, outer));
   return new Set(own.flatMap(patternsOf).flatMap(bindingsOf));
 }
 

@@ -13,7 +13,7 @@ import { asWritten, routineAt, withTree } from "../language/model.js";
 import { QueryCompiler } from "../language/queries.js";
 import { requireStage } from "../language/stages.js";
 import { localsOf } from "../language/syntax/visit.js";
-import { AccessWalk } from "../model/analysis/accesses.js";
+import { readsOf } from "../model/analysis/live-locals.js";
 import type { Variable } from "../model/ir.js";
 import { listFullMailboxes } from "../model/program/full-mailboxes.js";
 import type { Program } from "../model/program/program.js";
@@ -74,8 +74,7 @@ export function engineOf(program: Program, claims: readonly number[]): Interpret
     listingAt: (label) => listingAt(label, model),
     explain: (claim, state, isPassed) => {
       const predicate = present(present(model.claims[claim]).predicate);
-      const slots = new Set<number>();
-      new AccessWalk(model, { access: ({ slot }) => slots.add(slot) }).visitExpr(predicate);
+      const slots = readsOf([predicate], model);
       const reads = model.variables.flatMap(({ name }, slot) => (slots.has(slot) ? { variable: name, keys: [] } : []));
       return { ...explainPredicate(predicate, system.frame(state), isPassed), reads };
     },

@@ -2,6 +2,7 @@ import { findIdleActors } from "../../check/outcome/idle-actors.js";
 import { cycleOf } from "../../check/outcome/loop-survey.js";
 import { present } from "../../core/base/present.js";
 import { unlessThrown } from "../../core/base/unless-thrown.js";
+import { isSame } from "../../core/contracts/datum.js";
 import type { Branch, Engine } from "../../core/contracts/engine.js";
 import type { Outline } from "../../core/contracts/outline.js";
 import type { Remark } from "../../core/contracts/remark.js";
@@ -245,10 +246,6 @@ class RealTime {
     if (branch === undefined) throw new NoCounterpart();
     return branch;
   }
-}
-
-function isSame(one: unknown, other: unknown): boolean {
-  return JSON.stringify(one) === JSON.stringify(other);
 }
 
 function predicatesOf(clause: Clause): readonly Extract<Clause, { kind: "predicate" }>[] {

@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { present } from "../../base/present.js";
-import { EvaluationFault, resultOrFault } from "../../contracts/transition-system.js";
+import { catchFault, resultOrFault } from "../../contracts/transition-system.js";
 import { assumptionFails, constantFaults } from "../../model/constant-errors.js";
 import type { Expr, Model, Process } from "../../model/ir.js";
 import type { Program } from "../../model/program/program.js";
@@ -14,16 +14,14 @@ import { withinWork } from "./work.js";
 
 /** Reports errors in the values of a model's constants, and assumptions that are false. */
 export function examineConstants(model: Model): readonly Diagnostic[] {
-  try {
+  const findFalse = (): readonly Diagnostic[] => {
     const program = programOf(model);
     const frame = new Frame(program);
     return model.assumptions
       .filter(({ condition }) => !holds(condition, frame))
       .map(({ condition, span }) => assumptionFails(span, constantsIn(condition, program)));
-  } catch (error) {
-    if (error instanceof EvaluationFault) return [constantFaults(error.fault)];
-    throw error;
-  }
+  };
+  return catchFault(findFalse, (fault) => [constantFaults(fault)]);
 }
 
 /** Lists the constants in an assumption with their values: `N = 1`. */

@@ -3,7 +3,7 @@ import { type Component, callGraphOf } from "../analysis/call-graph.js";
 import { ownLevelOf } from "../analysis/levels.js";
 import { BUILTIN_TRAITS } from "../builtin-traits.js";
 import type { Binding, Expr, Model } from "../ir.js";
-import { allParts, childrenOf, eachExpr, hasPart, namesBoundBy } from "../visit.js";
+import { allParts, childrenOf, hasPart, namesBoundBy } from "../visit.js";
 import { hasCollections } from "./domain.js";
 
 /*
@@ -123,11 +123,7 @@ function summaryOfComponent(definition: number, model: Model): Summary {
 
 /** Returns the names that occur in an expression, without those in definitions. */
 export function namesIn(expr: Expr): readonly Binding[] {
-  const names = new Set<Binding>();
-  eachExpr(expr, (part) => {
-    if (part.kind === "binding") names.add(part.binding);
-  });
-  return [...names];
+  return [...new Set(allParts(expr, []).flatMap((part) => (part.kind === "binding" ? part.binding : [])))];
 }
 
 /** Returns the names that occur in an expression and are bound outside it. */

@@ -9,6 +9,7 @@
  */
 
 import { ORDERS } from "../../../core/base/channel-order.js";
+import { closureOf } from "../../../core/base/closure.js";
 import { present } from "../../../core/base/present.js";
 import { isSwitchedOff } from "../../../core/base/shortcuts.js";
 import { programOf } from "../../../core/interpreter/semantics/program.js";
@@ -63,8 +64,7 @@ function withoutCycles(all: readonly PrivateLabel[], { labels }: Process): reado
   const kept = new Set(all.map(({ label }) => label));
   const targets = labels.map(({ body }) => targetsIn(body));
   for (const label of [...kept].reverse()) {
-    const reached = new Set(targets[label]);
-    for (const from of reached) if (kept.has(from)) for (const to of present(targets[from])) reached.add(to);
+    const reached = closureOf(present(targets[label]), (from) => (kept.has(from) ? targets[from] : undefined));
     if (reached.has(label)) kept.delete(label);
   }
   return all.filter(({ label }) => kept.has(label));

@@ -1,3 +1,4 @@
+import { closureOf } from "../../../../core/base/closure.js";
 import type { AddedLabels } from "../../../../core/base/joined-code.js";
 import { present } from "../../../../core/base/present.js";
 import { isInside, Source } from "../../../../core/base/source.js";
@@ -119,10 +120,9 @@ function withWiderAt(model: Model, added: readonly (readonly number[])[], side: 
     const { labels } = present(model.processes[use.process]);
     const leads = (from: number, to: number): boolean =>
       statementsOf(present(labels[from]).body).some((each) => each.kind === "goto" && each.label === to);
-    const wider = new Set(use.labels);
-    for (const label of wider)
-      for (const each of present(added[use.process]))
-        if (side === "before" ? leads(label, each) : leads(each, label)) wider.add(each);
+    const wider = closureOf(use.labels, (label) =>
+      present(added[use.process]).filter((each) => (side === "before" ? leads(label, each) : leads(each, label))),
+    );
     return wider.size === use.labels.length ? use : { ...use, labels: [...wider] };
   });
 }
