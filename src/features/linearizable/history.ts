@@ -1,6 +1,5 @@
 import { present } from "../../core/base/present.js";
-import type { Datum } from "../../core/contracts/datum.js";
-import { isSame } from "../../core/contracts/datum.js";
+import { type Datum, isSame } from "../../core/contracts/datum.js";
 import type { History, HistoryCall } from "../../core/contracts/history.js";
 import type { Trace, TraceStep } from "../../core/contracts/result.js";
 import { decodeState } from "../../core/interpreter/semantics/decode-state.js";

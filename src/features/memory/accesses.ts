@@ -1,8 +1,7 @@
 import { present } from "../../core/base/present.js";
 import { walkAsMember } from "../../core/model/analysis/accesses.js";
 import { type Cells, keysOf, placeOf } from "../../core/model/analysis/cells.js";
-import type { LabelPlace } from "../../core/model/analysis/settings.js";
-import { isAmong } from "../../core/model/analysis/settings.js";
+import { isAmong, type LabelPlace } from "../../core/model/analysis/settings.js";
 import { withoutCrash } from "../../core/model/crashes.js";
 import type { Block, Expr, Statement, StatementNode } from "../../core/model/ir.js";
 import {

@@ -1,8 +1,7 @@
 import { present } from "../../core/base/present.js";
 import { findingOn } from "../../core/contracts/finding.js";
 import type { Model } from "../../core/language/model.js";
-import type { LabelPlace } from "../../core/model/analysis/settings.js";
-import { labelAt } from "../../core/model/analysis/settings.js";
+import { type LabelPlace, labelAt } from "../../core/model/analysis/settings.js";
 import { withoutCrash } from "../../core/model/crashes.js";
 import type { Block, Statement } from "../../core/model/ir.js";
 import { BOOL } from "../../core/model/terms.js";

@@ -1,7 +1,6 @@
 import { present } from "../../core/base/present.js";
 import type { Cells } from "../../core/model/analysis/cells.js";
-import type { LabelPlace, MemorySettings, Pause } from "../../core/model/analysis/settings.js";
-import { isAmong } from "../../core/model/analysis/settings.js";
+import { isAmong, type LabelPlace, type MemorySettings, type Pause } from "../../core/model/analysis/settings.js";
 import type { Builder } from "../../core/model/build/terms.js";
 import { withoutCrash, withStepAndCrash } from "../../core/model/crashes.js";
 import type { Access, Block, Expr, Label, Process, Statement } from "../../core/model/ir.js";

@@ -1,6 +1,5 @@
 import type { Signature } from "../../core/contracts/calls.js";
-import type { Datum } from "../../core/contracts/datum.js";
-import { isSame } from "../../core/contracts/datum.js";
+import { type Datum, isSame } from "../../core/contracts/datum.js";
 import { catchFault } from "../../core/contracts/transition-system.js";
 import { forEachChoice } from "../../core/interpreter/semantics/binders.js";
 import { Frame } from "../../core/interpreter/semantics/frame.js";

@@ -1,7 +1,6 @@
 import type { Diagnostic } from "../../core/base/diagnostic.js";
 import type { Signature } from "../../core/contracts/calls.js";
-import type { Datum } from "../../core/contracts/datum.js";
-import { isSame } from "../../core/contracts/datum.js";
+import { type Datum, isSame } from "../../core/contracts/datum.js";
 import { writtenName } from "../../core/contracts/outline.js";
 import type { TraceStep } from "../../core/contracts/result.js";
 import type { WantedStep } from "../../core/contracts/runs/run.js";

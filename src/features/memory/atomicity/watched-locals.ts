@@ -2,8 +2,7 @@
 
 import { type Cells, placeOf } from "../../../core/model/analysis/cells.js";
 import { assignsWhole, findObserved, readsOf } from "../../../core/model/analysis/live-locals.js";
-import type { LabelPlace, Pause } from "../../../core/model/analysis/settings.js";
-import { labelAt } from "../../../core/model/analysis/settings.js";
+import { type LabelPlace, labelAt, type Pause } from "../../../core/model/analysis/settings.js";
 import { crashBlockOf, withoutCrash } from "../../../core/model/crashes.js";
 import type { Expr, Model, Statement, StatementNode } from "../../../core/model/ir.js";
 import { ownExpressions } from "../../../core/model/visit.js";

@@ -3,8 +3,7 @@
 import type { Diagnostic } from "../../../core/base/diagnostic.js";
 import { present } from "../../../core/base/present.js";
 import { ownLevelOf } from "../../../core/model/analysis/levels.js";
-import type { LabelPlace, MemorySettings } from "../../../core/model/analysis/settings.js";
-import { labelAt } from "../../../core/model/analysis/settings.js";
+import { type LabelPlace, labelAt, type MemorySettings } from "../../../core/model/analysis/settings.js";
 import { withoutCrash } from "../../../core/model/crashes.js";
 import type { Claim, Expr, Model, Statement } from "../../../core/model/ir.js";
 import { allParts, statementsIn } from "../../../core/model/visit.js";
