@@ -43,9 +43,7 @@ function worldOf(open: World["open"], has: World["has"]): World {
 }
 
 function holdsIn(world: World, condition: Condition): boolean {
-  const truth = world.truths.get(condition) ?? condition(world);
-  world.truths.set(condition, truth);
-  return truth;
+  return world.truths.getOrInsertComputed(condition, () => condition(world));
 }
 
 export function allOf(parts: readonly Condition[]): Condition {
@@ -54,6 +52,15 @@ export function allOf(parts: readonly Condition[]): Condition {
 
 export function anyOf(parts: readonly Condition[]): Condition {
   return (world) => parts.some((part) => holdsIn(world, part));
+}
+
+/** Most conditions are never tested, since another assignment supplies the same facts. */
+export function lazily(build: () => Condition): Condition {
+  let condition: Condition | undefined;
+  return (world) => {
+    condition ??= build();
+    return condition(world);
+  };
 }
 
 export function opened(kind: SwitchKind): Condition {

@@ -23,6 +23,7 @@ import {
   COPIED,
   type Condition,
   changed,
+  lazily,
   opened,
   type Switches,
 } from "../switches.js";
@@ -198,11 +199,7 @@ export class Guards {
         return attempt(truth) !== !wanted;
       });
     };
-    let known: boolean | undefined;
-    const atStart = (): boolean => {
-      known ??= mayHoldAtStart();
-      return known;
-    };
+    const atStart = lazily(() => (mayHoldAtStart() ? ALWAYS : NEVER));
     return anyOf([...[...evaluator.uses(test)].map(({ name }) => changed(name)), atStart]);
   }
 

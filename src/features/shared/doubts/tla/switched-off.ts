@@ -13,6 +13,7 @@ import {
   atomsOf,
   type Condition,
   isEmptySet,
+  lazily,
   MAX_STARTS,
   opened,
   Switches,
@@ -183,15 +184,6 @@ export class SwitchedOff {
         this.#switches.addAssignment(name, guards.atomsIn(value, name), path.condition);
     }
   }
-}
-
-/** Most conditions are never tested, since another assignment supplies the same facts. */
-function lazily(build: () => Condition): Condition {
-  let condition: Condition | undefined;
-  return (world) => {
-    condition ??= build();
-    return condition(world);
-  };
 }
 
 const ANALYSES = new WeakMap<Machine, Map<string, SwitchedOff>>();
