@@ -1,3 +1,4 @@
+import { present } from "../base/present.js";
 import type { StepAccess, TraceStep } from "./trace-step.js";
 
 /** An access, with its text if `TraceStep.effects` lists it. */
@@ -8,18 +9,11 @@ const MAX_PARTS = 32;
 
 /** Returns the members of a step that say what it read and wrote. */
 export function recordAccesses(all: readonly WordedAccess[]): Pick<TraceStep, "effects" | "accesses"> {
-  const effects: string[] = [];
-  const accesses: StepAccess[] = [];
-  const others = new Map<string, [StepAccess, ...StepAccess[]]>();
-  for (const [access, text] of all) {
-    const group = `${access.kind} ${access.variable}`;
-    if (text !== undefined) {
-      effects.push(text);
-      accesses.push(access);
-    } else if (others.get(group)?.push(access) === undefined) others.set(group, [access]);
-  }
-  for (const own of others.values()) {
-    const [{ kind, variable }] = own;
+  const effects = all.flatMap(([, text]) => text ?? []);
+  const accesses = all.flatMap(([access, text]) => (text === undefined ? [] : access));
+  const others = all.flatMap(([access, text]) => (text === undefined ? access : []));
+  for (const own of Map.groupBy(others, ({ kind, variable }) => `${kind} ${variable}`).values()) {
+    const { kind, variable } = present(own[0]);
     const whole: StepAccess = { kind, variable, keys: [], ...(kind === "read" && { isAssumed: true }) };
     accesses.push(...(own.length > MAX_PARTS ? [whole] : own));
   }
