@@ -61,7 +61,7 @@ export interface CheckVerdicts extends Subject, Extent, OfTla, OfHunt, OfRenumbe
 }
 
 /** What was checked. */
-interface Subject {
+export interface Subject {
   /** Missing for a `.steps` spec. */
   readonly language?: LanguageName;
   readonly spec: string;
@@ -92,7 +92,7 @@ interface Extent {
   readonly spilled: Count;
 }
 
-interface OfTla {
+export interface OfTla {
   /** The data files that a TLA+ module has read, by the paths that it gave. Omitted if there are none. */
   readonly dataFiles?: readonly string[] | undefined;
   /** The entries that were taken for a TLA+ module without a configuration, like `SPECIFICATION Spec`. */

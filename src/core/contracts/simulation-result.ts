@@ -1,24 +1,9 @@
-import type { PlusCalUsed } from "../base/pluscal.js";
 import type { Count } from "./datum.js";
 import type { HasRemarks } from "./remark.js";
 import type { Gap } from "./remarks/gap.js";
-import type { ClaimResult, FaultResult, LanguageName, NamedValue, Trace } from "./result.js";
+import type { ClaimResult, FaultResult, OfTla, Subject, Trace } from "./result.js";
 
-export interface SimulationResult extends HasRemarks {
-  /** Missing for a `.steps` spec. */
-  readonly language?: LanguageName;
-  readonly spec: string;
-  readonly file: string;
-  /** The data files that a TLA+ module has read, by the paths that it gave. Omitted if there are none. */
-  readonly dataFiles?: readonly string[] | undefined;
-  /** The entries that were taken for a TLA+ module without a configuration, like `SPECIFICATION Spec`. */
-  readonly defaultConfig?: readonly string[] | undefined;
-  /** The TLA+ files whose translation of PlusCal is not current. */
-  readonly pluscal?: readonly PlusCalUsed[] | undefined;
-  readonly model: string | undefined;
-  readonly constants: readonly NamedValue[];
-  /** Those of `constants` that the spec computes from others. Omitted if there are none. */
-  readonly derivedConstants?: readonly string[] | undefined;
+export interface SimulationResult extends HasRemarks, Subject, Pick<OfTla, "dataFiles" | "defaultConfig" | "pluscal"> {
   readonly seed: Count;
   /** True if some runs were weighted. Omitted if all were uniform. */
   readonly mix?: boolean | undefined;
