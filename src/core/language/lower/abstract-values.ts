@@ -3,8 +3,8 @@ import type { Span } from "../../base/source.js";
 import { withoutAlias } from "../../contracts/types.js";
 import * as ir from "../../model/ir.js";
 import { mayBeSparse } from "../../model/sizes.js";
-import { INT, readBinding, setOf, Terms, WILDCARD } from "../../model/terms.js";
-import type { Context } from "./context.js";
+import { INT, readBinding, setOf, WILDCARD } from "../../model/terms.js";
+import { type Context, LoweredTerms } from "./context.js";
 import { withAnyBounds, withoutMax } from "./range-checks.js";
 
 /*
@@ -26,7 +26,7 @@ export function conversionOf(
   context: Context,
   isSorted = false,
 ): ir.Conversion {
-  const converter = new Converter(span, context);
+  const converter = new Converter(span, context, "item");
   const parameter = context.newBinding("value", from);
   const checked = converter.check(converter.convert(readBinding(parameter, span), to), to);
   return { parameter, body: isSorted ? converter.sortMailboxes(checked) : checked };
@@ -77,18 +77,7 @@ function variantPositionsOf(from: readonly ir.FieldType[], to: readonly ir.Field
   return isMoved || from.length !== to.length ? positionsOf(from, to) : [...to.keys()];
 }
 
-class Converter extends Terms {
-  constructor(
-    span: Span,
-    readonly context: Context,
-  ) {
-    super(span);
-  }
-
-  protected newBinding(type: ir.Type): ir.Binding {
-    return this.context.newBinding("item", type);
-  }
-
+class Converter extends LoweredTerms {
   /** Returns a value that belongs to `to` if it passes a `check`. It may evaluate `value` several times. */
   convert(value: ir.Expr, to: ir.Type): ir.Expr {
     const from = value.type;

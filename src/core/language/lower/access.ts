@@ -1,10 +1,11 @@
 import { present } from "../../base/present.js";
 import type * as ir from "../../model/ir.js";
+import { patternOf, WILDCARD } from "../../model/terms.js";
 import type * as ast from "../syntax/ast.js";
 import { rangeIn } from "../syntax/visit.js";
 import { isLiteralType } from "../typing/unify.js";
 import { lowerMember } from "./calls/lasting-names.js";
-import { asKind, type Context, INT, lookUp, readBinding } from "./context.js";
+import { asKind, type Context, INT, LoweredTerms, lookUp, readBinding } from "./context.js";
 import { asArgument, lowerArgument, lowerExpr, lowerPart, lowerValue, type NodeBase } from "./expressions.js";
 import { withKeysOf } from "./range-checks.js";
 import { lowerLocal, processOf } from "./references.js";
@@ -53,14 +54,11 @@ export function lowerIndex(expr: ast.ExprNode<"index">, { span }: NodeBase, cont
 export function lowerSuffix({ target, from, span }: ast.ExprNode<"suffix">, context: Context): ir.Expr {
   const value = lowerValue(target, context);
   const type: ir.Type = { kind: "seq", of: asKind(value.type, "seq").of, max: undefined };
-  const sliceOf = (whole: ir.Expr): ir.Expr => {
-    const length: ir.Expr = { kind: "builtin", type: INT, span: whole.span, name: "len", arguments: [whole] };
-    return { kind: "builtin", type, span, name: "slice", arguments: [whole, lowerValue(from, context), length] };
-  };
+  const terms = new LoweredTerms(span, context);
+  const length = (whole: ir.Expr): ir.Expr => new LoweredTerms(value.span, context).len(whole);
+  const sliceOf = (whole: ir.Expr) => terms.builtin("slice", type, whole, lowerValue(from, context), length(whole));
   if (target.kind === "name" && value.kind !== "call") return sliceOf(value);
-  const binding = context.newBinding("", value.type);
-  const body = sliceOf(readBinding(binding, value.span));
-  return { kind: "let", type, span, pattern: { kind: "binding", binding }, value, body };
+  return terms.let(value, (whole) => sliceOf({ ...whole, span: value.span }));
 }
 
 export function lowerField(expr: ast.ExprNode<"field">, node: NodeBase, context: Context): ir.Expr {
@@ -87,13 +85,10 @@ function lowerSharedField(
   context: Context,
 ): ir.Expr {
   const arms = variants.map(({ fields }, variant) => {
-    const value = fields.map((field) => (field.name === name ? context.newBinding(name, field.type) : undefined));
-    const binding = value.find((each) => each !== undefined);
-    if (binding === undefined) throw new Error(`lower: a variant without the field ${name}`);
-    const patterns = value.map(
-      (each): ir.Pattern => (each ? { kind: "binding", binding: each } : { kind: "wildcard" }),
-    );
-    const body: ir.Expr = readBinding(binding, node.span);
+    const field = present(fields.find((each) => each.name === name));
+    const binding = context.newBinding(name, field.type);
+    const patterns = fields.map((each) => (each === field ? patternOf(binding) : WILDCARD));
+    const body = readBinding(binding, node.span);
     return { pattern: { kind: "variant" as const, variant, arguments: patterns }, body };
   });
   return { kind: "match", ...node, subject, arms };

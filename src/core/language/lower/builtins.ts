@@ -3,11 +3,10 @@ import type * as ir from "../../model/ir.js";
 import { extremeOfVectors, hasSequence, isVector, mayOrderSequences, orderOfSequences } from "../errors/orders.js";
 import type { BuiltinName } from "../names/builtin-names.js";
 import type * as ast from "../syntax/ast.js";
-import { BOOL, type Context, INT, readBinding } from "./context.js";
+import { BOOL, type Context, INT, LoweredTerms, readBinding } from "./context.js";
 import { lowerExpr, lowerValue, type NodeBase, requireValue } from "./expressions.js";
 import { asCompared } from "./maps.js";
 import { lowerBinders, lowerCountingBinders } from "./patterns.js";
-import { elementTypeOf } from "./references.js";
 import { byPosition } from "./sequence-binders.js";
 
 /** Lowers a call of a built-in function. `sum(e for …)` and `union(…)` become other forms of the model. */
@@ -93,15 +92,11 @@ function lowerUnion(sets: ast.Expr, node: NodeBase, context: Context): ir.Expr {
     const binders = lowerBinders(sets.binders, context);
     return elementsOf(lowerValue(sets.element, context), binders, node, context);
   }
-  const all = lowerValue(sets, context);
-  const binding = context.newBinding("set", elementTypeOf(all.type));
-  const one = readBinding(binding, sets.span);
-  return elementsOf(requireValue(one), [{ patterns: [{ kind: "binding", binding }], set: all }], node, context);
+  const [binder, one] = new LoweredTerms(sets.span, context, "set").each(lowerValue(sets, context));
+  return elementsOf(requireValue(one), [binder], node, context);
 }
 
 function elementsOf(set: ir.Expr, binders: readonly ir.Binder[], { type, span }: NodeBase, context: Context): ir.Expr {
-  const binding = context.newBinding("element", elementTypeOf(set.type));
-  const element = readBinding(binding, span);
-  const all = [...binders, { patterns: [{ kind: "binding" as const, binding }], set }];
-  return { kind: "map", type, span, binders: all, element };
+  const [binder, element] = new LoweredTerms(span, context, "element").each(set);
+  return { kind: "map", type, span, binders: [...binders, binder], element };
 }

@@ -4,6 +4,7 @@ import { present } from "../../base/present.js";
 import type { Span } from "../../base/source.js";
 import type * as ir from "../../model/ir.js";
 import { type BOUND_MEMBERS, hasSymbolicBound } from "../../model/symbolic-bounds.js";
+import { Terms } from "../../model/terms.js";
 import { tooManyCopies } from "../errors/calls.js";
 import { constantCycle } from "../errors/constants.js";
 import { tooManyExpansions } from "../errors/names.js";
@@ -38,6 +39,21 @@ export function asKind<T extends { readonly kind: string }, K extends T["kind"]>
 export interface Instance {
   readonly substitution: ReadonlyMap<TypeVariable, ir.Type>;
   readonly bindings: Map<BindingSymbol, ir.Binding>;
+}
+
+/** Builds expressions at one span. Their new bindings are called `bindingName`. */
+export class LoweredTerms extends Terms {
+  constructor(
+    span: Span,
+    readonly context: Context,
+    readonly bindingName = "",
+  ) {
+    super(span);
+  }
+
+  protected newBinding(type: ir.Type): ir.Binding {
+    return this.context.newBinding(this.bindingName, type);
+  }
 }
 
 /**

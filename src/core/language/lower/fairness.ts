@@ -2,7 +2,7 @@ import type * as ir from "../../model/ir.js";
 import { followBranchPath } from "../names/step-parts.js";
 import type * as ast from "../syntax/ast.js";
 import { COPIES, labelsOfPath } from "./calls/copies.js";
-import { type Context, lookUp } from "./context.js";
+import { BOOL, type Context, LoweredTerms, lookUp } from "./context.js";
 import { lowerValue } from "./expressions.js";
 import { lowerBinders } from "./patterns.js";
 import { lowerStepReference } from "./references.js";
@@ -15,12 +15,9 @@ export function lowerFairness(declaration: ast.FairnessDeclaration, context: Con
   const writtenCondition = declaration.condition && lowerValue(declaration.condition, context);
   const written = { strength, binders, group, writtenCondition, span };
   if (group.every(({ part }) => part === undefined)) return { ...written, condition: writtenCondition };
-  const node = { type: { kind: "bool" }, span } as const;
-  const taken = group
-    .map((step): ir.Expr => ({ kind: "taken", ...node, step }))
-    .reduce((left, right) => ({ kind: "or", ...node, left, right }));
-  if (writtenCondition === undefined) return { ...written, condition: taken };
-  return { ...written, condition: { kind: "and", ...node, left: taken, right: writtenCondition } };
+  const terms = new LoweredTerms(span, context);
+  const taken = terms.join("or", ...group.map((step) => terms.node("taken", BOOL, { step })));
+  return { ...written, condition: writtenCondition ? terms.join("and", taken, writtenCondition) : taken };
 }
 
 export function lowerGroup(group: readonly ast.StepReference[], context: Context): readonly ir.StepReference[] {

@@ -5,7 +5,7 @@ import type * as ast from "../syntax/ast.js";
 import { namesIn } from "../syntax/visit.js";
 import { fillCell, readCell } from "./calls/cells.js";
 import { countedRange } from "./calls/frames.js";
-import { asKind, BOOL, type Context, INT, lookUp, readBinding } from "./context.js";
+import { asKind, BOOL, type Context, LoweredTerms, lookUp, readBinding } from "./context.js";
 import { lowerValue } from "./expressions.js";
 import { lowerPattern, lowerSelectingBinder, namingBlock, selectPositions } from "./patterns.js";
 import { noteGuest, type Place } from "./places.js";
@@ -71,9 +71,9 @@ function nextIteration(loop: For, context: Context): Iteration {
   const range = countedRange(loop, copy, context);
   if (range === undefined) return takeFirst(pendingValues(loop, context), loop, context);
   const name = present(patterns[0]);
-  const left = readCell(lookUp(name, copy.cells), name.span, context);
-  const right: ir.Expr = { kind: "literal", type: INT, span, value: 1 };
-  return count({ kind: "arithmetic", type: INT, span, operator: "+", left, right }, range.high, loop, context);
+  const terms = new LoweredTerms(span, context);
+  const previous = readCell(lookUp(name, copy.cells), name.span, context);
+  return count(terms.plus(previous, terms.number(1)), range.high, loop, context);
 }
 
 function pendingValues(loop: For, context: Context): ir.Expr {
@@ -82,26 +82,16 @@ function pendingValues(loop: For, context: Context): ir.Expr {
   const { span } = written;
   const stored = cells.get(loop);
   if (stored !== undefined) return readCell(stored, span, context);
-  const set = selectedValues(written, context);
-  const binding = context.newBinding("", asKind(set.type, "set").of);
-  const left = readCell(lookUp(present(written.patterns[0]), cells), span, context);
-  const right = readBinding(binding, span);
-  const predicate: ir.Expr = { kind: "compare", type: BOOL, span, operator: "<", left, right };
-  const binder: ir.Binder = { patterns: [{ kind: "binding", binding }], set };
-  return { kind: "filter", type: set.type, span, binder, predicate };
+  const terms = new LoweredTerms(span, context);
+  return terms.filter(selectedValues(written, context), (element) =>
+    terms.less(readCell(lookUp(present(written.patterns[0]), cells), span, context), element),
+  );
 }
 
 function count(next: ir.Expr, high: ast.Expr, loop: For, context: Context): Iteration {
   const { patterns, span } = present(loop.binders[0]);
   const cell = lookUp(present(patterns[0]), present(context.copy).cells);
-  const condition: ir.Expr = {
-    kind: "compare",
-    type: BOOL,
-    span,
-    operator: "<=",
-    left: next,
-    right: lowerValue(high, context),
-  };
+  const condition = new LoweredTerms(span, context).atMost(next, lowerValue(high, context));
   return { condition, take: [fillCell(cell, { ...next, span }, context)] };
 }
 
@@ -132,12 +122,10 @@ function takeFirst(values: ir.Expr, loop: For, context: Context): Iteration {
 
 function firstOf(values: ir.Expr, context: Context): ir.Expr {
   const { kind, of } = asKind(values.type, "set", "seq");
-  const { span } = values;
-  if (kind === "seq" || isComparable(of))
-    return { kind: "builtin", type: of, span, name: kind === "seq" ? "head" : "min", arguments: [values] };
-  const binding = context.newBinding("", of);
-  const binder: ir.Binder = { patterns: [{ kind: "binding", binding }], set: values };
-  return firstOf(sequenceOf(readBinding(binding, span), binder, context), context);
+  const terms = new LoweredTerms(values.span, context);
+  if (kind === "seq" || isComparable(of)) return terms.builtin(kind === "seq" ? "head" : "min", of, values);
+  const [binder, element] = terms.each(values);
+  return firstOf(sequenceOf(element, binder, context), context);
 }
 
 /** `min` fails on `none`, also in a tuple. */
@@ -155,12 +143,8 @@ function selectedValues({ patterns, set, condition }: ast.Binder, context: Conte
 
 function sequenceOf(element: ir.Expr, binder: ir.Binder, context: Context): ir.Expr {
   const node = { type: { kind: "seq", of: element.type, max: undefined } as const, span: element.span };
-  const accumulator = context.newBinding("", node.type);
-  const body: ir.Expr = {
-    kind: "builtin",
-    ...node,
-    name: "append",
-    arguments: [readBinding(accumulator, node.span), element],
-  };
+  const terms = new LoweredTerms(node.span, context);
+  const { binding: accumulator, value: earlier } = terms.name(node.type);
+  const body = terms.builtin("append", node.type, earlier, element);
   return { kind: "fold", ...node, accumulator, initial: { kind: "seq", ...node, elements: [] }, binder, body };
 }

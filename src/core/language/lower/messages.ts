@@ -1,8 +1,9 @@
 import type * as ir from "../../model/ir.js";
+import { setOf } from "../../model/terms.js";
 import { hasPart } from "../../model/visit.js";
 import type * as ast from "../syntax/ast.js";
 import { lowerKey } from "./access.js";
-import { asKind, BOOL, type Context, INT, lookUp, readBinding } from "./context.js";
+import { asKind, BOOL, type Context, INT, LoweredTerms, lookUp, readBinding } from "./context.js";
 import { lowerExpr } from "./expressions.js";
 import { type ComparedPart, lowerComparison, lowerPattern, lowerSelectingBinder } from "./patterns.js";
 import { channelType } from "./variables.js";
@@ -42,7 +43,7 @@ export function lowerReceive(statement: ast.StatementNode<"receive">, context: C
 function selectBeforeReceiving(statement: ast.StatementNode<"receive">, mailbox: Mailbox, context: Context): ir.Block {
   const { channel, key } = mailbox;
   const { span } = statement.pattern;
-  const offered = offeredMessages(lowerExpr(statement.channel, context), mailbox);
+  const offered = offeredMessages(lowerExpr(statement.channel, context), mailbox, context);
   const { set } = lowerSelectingBinder({ pattern: statement.pattern, set: offered, condition: undefined }, context);
   const [matching, message] = [context.newBinding("", set.type), context.newBinding("", mailbox.message)];
   const operands = { element: readBinding(message, span), set: readBinding(matching, span) };
@@ -55,12 +56,15 @@ function selectBeforeReceiving(statement: ast.StatementNode<"receive">, mailbox:
 }
 
 /** Returns the messages that can be received: `range(c)`, or `range(c[1..min(1, len(c))])` if it is `fifo`. */
-function offeredMessages(messages: ir.Expr, { declaration, message }: Mailbox): ir.Expr {
-  const { span } = messages;
-  const call = (name: ir.Builtin, type: ir.Type, ...given: ir.Expr[]): ir.Expr => {
-    return { kind: "builtin", type, span, name, arguments: given };
-  };
-  const one: ir.Expr = { kind: "literal", type: INT, span, value: 1 };
-  const first = call("slice", messages.type, messages, one, call("least", INT, one, call("len", INT, messages)));
-  return call("range", { kind: "set", of: message }, { unordered: messages, fifo: first }[declaration.order]);
+function offeredMessages(messages: ir.Expr, { declaration, message }: Mailbox, context: Context): ir.Expr {
+  const terms = new LoweredTerms(messages.span, context);
+  const one = terms.number(1);
+  const first = terms.builtin(
+    "slice",
+    messages.type,
+    messages,
+    one,
+    terms.builtin("least", INT, one, terms.len(messages)),
+  );
+  return terms.builtin("range", setOf(message), { unordered: messages, fifo: first }[declaration.order]);
 }

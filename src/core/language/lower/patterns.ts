@@ -5,7 +5,7 @@ import { WILDCARD } from "../../model/terms.js";
 import { subpatternsOf } from "../../model/visit.js";
 import type * as ast from "../syntax/ast.js";
 import { inFieldOrder, namesIn } from "../syntax/visit.js";
-import { asKind, BOOL, type Context, readBinding } from "./context.js";
+import { asKind, BOOL, type Context, LoweredTerms } from "./context.js";
 import { lowerExpr, lowerValue } from "./expressions.js";
 import { asSet, byPosition } from "./sequence-binders.js";
 
@@ -113,13 +113,8 @@ function selectElements(written: SelectingBinder, context: Context): ir.Expr {
   const test = lowerTest(written, context);
   if (isIrrefutable(test.pattern, of))
     return test.predicate === undefined ? set : filter(set, test.pattern, test.predicate, test.span);
-  const binding = context.newBinding("", of);
-  return filter(
-    set,
-    { kind: "binding", binding },
-    applyTest(test, readBinding(binding, written.pattern.span)),
-    test.span,
-  );
+  const element = new LoweredTerms(written.pattern.span, context).name(of);
+  return filter(set, element.pattern, applyTest(test, element.value, context), test.span);
 }
 
 /** Like `byPosition`, for a binder whose `set` is a sequence. It leaves out the positions of skipped elements. */
@@ -131,7 +126,8 @@ export function selectPositions(written: SelectingBinder, context: Context): Ret
   const { binder, element } = byPosition(written.set, of, context);
   // An explanation leaves out a part without text.
   const span = { start: test.span.end, end: test.span.end };
-  const set: ir.Expr = { kind: "filter", type: binder.set.type, span, binder, predicate: applyTest(test, element) };
+  const predicate = applyTest(test, element, context);
+  const set: ir.Expr = { kind: "filter", type: binder.set.type, span, binder, predicate };
   return { ...all, binder: { ...all.binder, set } };
 }
 
@@ -158,12 +154,9 @@ function lowerTest({ pattern, set, condition }: SelectingBinder, context: Contex
   });
 }
 
-function applyTest({ pattern, predicate, span }: ElementTest, subject: ir.Expr): ir.Expr {
-  const arms = [
-    { pattern, body: predicate ?? booleanLiteral(true, span) },
-    { pattern: WILDCARD, body: booleanLiteral(false, span) },
-  ];
-  return { kind: "match", type: BOOL, span, subject, arms };
+function applyTest({ pattern, predicate, span }: ElementTest, subject: ir.Expr, context: Context): ir.Expr {
+  const terms = new LoweredTerms(span, context);
+  return terms.ifMatches(subject, pattern, predicate ?? terms.truth(true), terms.truth(false));
 }
 
 function filter(set: ir.Expr, pattern: ir.Pattern, predicate: ir.Expr, span: Span): ir.Expr {

@@ -1,15 +1,15 @@
 import type * as ir from "../../model/ir.js";
-import { type Context, INT, readBinding } from "./context.js";
+import { setOf } from "../../model/terms.js";
+import { type Context, INT, LoweredTerms } from "./context.js";
 
 /* Binders of the model range over sets. These functions give the sets for a name that ranges over a sequence. */
 
 /** A binder over the positions of a sequence, and the element at its position. */
 export function byPosition(sequence: ir.Expr, of: ir.Type, context: Context) {
   const { span } = sequence;
-  const binding = context.newBinding("position", INT);
-  const set: ir.Expr = { kind: "builtin", type: { kind: "set", of: INT }, span, name: "domain", arguments: [sequence] };
-  const binder: ir.Binder = { patterns: [{ kind: "binding", binding }], set };
-  const index = readBinding(binding, { start: span.end, end: span.end });
+  const terms = new LoweredTerms(span, context, "position");
+  const [binder, position] = terms.each(terms.builtin("domain", setOf(INT), sequence));
+  const index = { ...position, span: { start: span.end, end: span.end } };
   const element: ir.Expr = { kind: "element", type: of, span, target: sequence, index };
   return { binder, element };
 }

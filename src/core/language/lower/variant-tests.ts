@@ -2,7 +2,7 @@ import type * as ir from "../../model/ir.js";
 import { WILDCARD } from "../../model/terms.js";
 import type * as ast from "../syntax/ast.js";
 import { comparedIn, namesIn, testedPatterns } from "../syntax/visit.js";
-import { BOOL, type Context, readBinding } from "./context.js";
+import { BOOL, type Context, LoweredTerms, readBinding } from "./context.js";
 import { lowerExpr, lowerValue, type NodeBase } from "./expressions.js";
 import { booleanLiteral, type ComparedPart, lowerComparison, lowerPattern, lowerSelectingBinder } from "./patterns.js";
 
@@ -34,7 +34,7 @@ function conjunctsOf(e: ast.Expr, context: Context): readonly ast.Expr[] {
 }
 
 /** Lowers `if condition then … else …`, where `then` can use the names of the condition. */
-export function lowerGuarded(
+function lowerGuarded(
   condition: ast.Expr,
   node: NodeBase,
   then: () => ir.Expr,
@@ -64,14 +64,8 @@ export function lowerGuarded(
 }
 
 export function lowerIs(expr: ast.ExprNode<"is">, context: Context): ir.Expr {
-  const { span } = expr;
-  return lowerGuarded(
-    expr,
-    { type: BOOL, span },
-    () => booleanLiteral(true, span),
-    booleanLiteral(false, span),
-    context,
-  );
+  const terms = new LoweredTerms(expr.span, context);
+  return lowerGuarded(expr, { type: BOOL, span: expr.span }, () => terms.truth(true), terms.truth(false), context);
 }
 
 /** Lowers `and` or `=>` whose left side binds names. */
@@ -120,8 +114,7 @@ export function lowerBindingWhen(
     if (conjunct.kind !== "is" || !bindsNames(conjunct, context))
       return { kind: "when", span, condition: lowerValue(conjunct, context) };
     const subject = lowerExpr(conjunct.subject, context);
-    const type: ir.Type = { kind: "set", of: subject.type };
-    const set: ir.Expr = { kind: "set", type, span: subject.span, elements: [subject] };
+    const set = new LoweredTerms(subject.span, context).set(subject.type, subject);
     const binder = lowerSelectingBinder({ pattern: conjunct.pattern, set, condition: undefined }, context);
     // An explanation leaves out a part without text.
     const hidden = { ...binder.set, span: { start: span.end, end: span.end } };

@@ -1,6 +1,6 @@
 import type { Span } from "../../../base/source.js";
 import type * as ir from "../../../model/ir.js";
-import { asKind, type Context, INT } from "../context.js";
+import { asKind, type Context, INT, LoweredTerms } from "../context.js";
 import { emptyMap } from "../maps.js";
 import { lowerConstant } from "../references.js";
 
@@ -36,6 +36,7 @@ export function withBlank(type: ir.Type): ir.Type {
 /** Returns the least value of a type from `withBlank`. That of an int without bounds is 0. */
 export function blankOf(type: ir.Type, span: Span, context: Context): ir.Expr {
   const node = { type, span };
+  const terms = new LoweredTerms(span, context);
   const ofPart = (part: ir.Type): ir.Expr => blankOf(part, span, context);
   switch (type.kind) {
     case "bool":
@@ -43,13 +44,10 @@ export function blankOf(type: ir.Type, span: Span, context: Context): ir.Expr {
     case "int":
       return { kind: "literal", ...node, value: 0 };
     case "range":
-      if (type.lowBound !== undefined)
-        return { kind: "check", ...node, operand: boundValue(type.lowBound, span, context) };
-      return {
-        kind: "literal",
-        ...node,
+      if (type.lowBound !== undefined) return terms.check(boundValue(type.lowBound, span, context), type);
+      return terms.node("literal", type, {
         value: type.low === Number.MIN_SAFE_INTEGER ? Math.min(0, type.high) : type.low,
-      };
+      });
     case "option":
       return { kind: "literal", ...node, value: null };
     case "set":
@@ -66,9 +64,8 @@ export function blankOf(type: ir.Type, span: Span, context: Context): ir.Expr {
     }
     case "function": {
       if (type.value.kind === "option") return emptyMap(node);
-      const set: ir.Expr = { kind: "domain", type: { kind: "set", of: type.key }, span, of: type.key };
-      const pattern: ir.Pattern = { kind: "binding", binding: context.newBinding("", type.key) };
-      return { kind: "function", ...node, binders: [{ patterns: [pattern], set }], body: ofPart(type.value) };
+      const [binder] = terms.each(terms.domain(type.key));
+      return { kind: "function", ...node, binders: [binder], body: ofPart(type.value) };
     }
     case "symmetric":
       throw new Error("lower: a symmetric type has no blank");

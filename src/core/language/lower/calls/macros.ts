@@ -6,7 +6,7 @@ import type { BindingSymbol } from "../../names/symbols.js";
 import { jumpsOf } from "../../processes/paths.js";
 import type * as ast from "../../syntax/ast.js";
 import { allExpressions, subexpressions } from "../../syntax/visit.js";
-import { asKind, BOOL, type Context, lookUp, readBinding } from "../context.js";
+import { asKind, BOOL, type Context, LoweredTerms, lookUp } from "../context.js";
 import { asArgument, lowerChecked, lowerExpr, lowerValue } from "../expressions.js";
 import { booleanLiteral, lowerPattern, namingBlock } from "../patterns.js";
 import type { Place } from "../places.js";
@@ -137,11 +137,9 @@ function resultCell({ text, span }: ast.Name, type: ir.Type, context: Context): 
 /** Moves the value of a cell to a binding, for which the node then stands. */
 function takeResult(node: ast.Node, cell: Cell, context: Context): ir.Block {
   const { span } = node;
-  const binding = context.newBinding("", cell.type);
-  context.results.set(node, readBinding(binding, span));
-  const value = readCell(cell, span, context);
-  const pattern: ir.Pattern = { kind: "binding", binding };
-  return [{ kind: "let", span, pattern, value, isParameter: true }, ...blankCells([cell], span, context)];
+  const { pattern, value } = new LoweredTerms(span, context).name(cell.type);
+  context.results.set(node, value);
+  return [...namingBlock({ pattern, value: readCell(cell, span, context) }), ...blankCells([cell], span, context)];
 }
 
 /** Binds a parameter of a macro. If the argument is a name, the parameter means the same binding. */
