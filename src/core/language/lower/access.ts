@@ -14,11 +14,9 @@ export function lowerKey(keys: readonly ast.Expr[], type: ir.Type, context: Cont
   const whole = type.kind === "option" ? type.of : type;
   const items = keys.length > 1 && whole.kind === "tuple" ? whole.items : [type];
   const lowered = keys.map((key, i) => lowerKeyItem(key, items[i] ?? type, context));
-  const [first, ...others] = lowered;
-  const final = others.at(-1);
-  if (first === undefined) throw new Error("lower: an index without a key");
-  if (final === undefined) return first;
-  const span = { start: first.span.start, end: final.span.end };
+  const first = present(lowered[0]);
+  if (lowered.length === 1) return first;
+  const span = { start: first.span.start, end: present(lowered.at(-1)).span.end };
   return { kind: "tuple", type: { kind: "tuple", items: lowered.map((key) => key.type) }, span, items: lowered };
 }
 
@@ -66,8 +64,7 @@ export function lowerField(expr: ast.ExprNode<"field">, node: NodeBase, context:
   if (member !== undefined) return lowerMember(member, node, context);
   const found = processOf(expr.target, context);
   if (found !== undefined) {
-    const local = found.process.locals.find((each) => each.name === expr.name.text);
-    if (local === undefined) throw new Error("lower: a process without that local");
+    const local = present(found.process.locals.find((each) => each.name === expr.name.text));
     return lowerLocal(local, found.instance, node, context);
   }
   const target = lowerValue(expr.target, context);

@@ -253,8 +253,7 @@ function lowerUnary(expr: ast.ExprNode<"unary">, node: NodeBase, context: Contex
 /** Fields are in the order of the type, not of the literal. They have the types of their values, so none is checked. */
 function lowerRecord(expr: ast.ExprNode<"record">, node: NodeBase, context: Context): ir.Expr {
   const fields = asKind(node.type, "record").fields.map((field) => {
-    const written = expr.fields.find((each) => each.name.text === field.name);
-    if (written === undefined) throw new Error(`lower: a record without its field ${field.name}`);
+    const written = present(expr.fields.find((each) => each.name.text === field.name));
     return lowerExpr(written.value, context);
   });
   return { kind: "record", ...node, fields };

@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import type * as ir from "../../model/ir.js";
 import { hasPart, statementsIn } from "../../model/visit.js";
 import type * as ast from "../syntax/ast.js";
@@ -68,9 +69,8 @@ function foldOver(
 export function lowerFold(expr: ast.ExprNode<"fold">, node: NodeBase, context: Context): ir.Expr {
   const initial = lowerExpr(expr.initial, context);
   const [loop] = loopsOver(lowerValue(expr.set, context), { ...expr, patterns: [expr.pattern] }, context);
-  if (loop === undefined) throw new Error("lower: a fold without a pattern");
   const accumulator = context.bindingOf(expr.accumulator);
-  return foldOver(loop, { ...node, accumulator, initial, body: lowerExpr(expr.body, context) }, context);
+  return foldOver(present(loop), { ...node, accumulator, initial, body: lowerExpr(expr.body, context) }, context);
 }
 
 /** Lowers `[e for x in s, y in t]` to a `fold` for each name. The innermost one appends e. */

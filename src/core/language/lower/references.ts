@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import type * as ir from "../../model/ir.js";
 import { hasPart } from "../../model/visit.js";
 import { NOW } from "../names/builtin-names.js";
@@ -77,12 +78,9 @@ export function processOf(
 }
 
 export function lowerAt(expr: ast.ExprNode<"at">, context: Context): ir.ExprOf["at"] {
-  const found = processOf(expr.process, context);
-  if (found === undefined) throw new Error("lower: `at` without a process");
-  const labels = [
-    ...new Set(expr.labels.flatMap(({ text }) => labelsOfPath(text, lookUp(found.process, context.layouts)))),
-  ];
-  return { process: lookUp(found.process.declaration, context.processOf), instance: found.instance, labels };
+  const { process, instance } = present(processOf(expr.process, context));
+  const labels = [...new Set(expr.labels.flatMap(({ text }) => labelsOfPath(text, lookUp(process, context.layouts))))];
+  return { process: lookUp(process.declaration, context.processOf), instance, labels };
 }
 
 export function lowerStepReference(step: ast.StepReference, context: Context): ir.StepReference {

@@ -274,8 +274,7 @@ function lowerMapping(mapping: ast.Mapping, type: ir.Type, context: Context): Ma
 /** Reads the variable, channel, label or local of the same name. Messages quote the name in its declaration. */
 function readNamesake(theirs: ir.Variable, variables: readonly ir.Variable[], context: Context): Mapped {
   const slot = variables.findIndex(({ name }) => name === theirs.name);
-  const ours = variables[slot];
-  if (ours === undefined) throw new Error(`lower: no variable ${theirs.name}`);
+  const ours = present(variables[slot]);
   const { role, type } = ours;
   const [process, namesake] = [...context.processOf].find(([, at]) => "process" in role && at === role.process) ?? [];
   const [declaration = process] = [...context.slotOf].find(([, at]) => at === slot) ?? [];
