@@ -2,7 +2,7 @@ import type { Span } from "../../base/source.js";
 import type * as ir from "../../model/ir.js";
 import { jumpsOf } from "../processes/paths.js";
 import type * as ast from "../syntax/ast.js";
-import { blankCells, cellFor, targetOfCell } from "./calls/cells.js";
+import { blankCells, targetOfCell, temporaryCell } from "./calls/cells.js";
 import { asKind, BOOL, type Context } from "./context.js";
 import { isEndOfStep } from "./continuations.js";
 import { lowerChecked } from "./expressions.js";
@@ -34,9 +34,8 @@ function withTemporary(
   context: Context,
   lowerScope: (target: Target, inner: Place) => ir.Block,
 ): ir.Block {
-  const { text, span } = name;
-  const request = { key: `${text} ${span.start}`, name: text, span, process: context.copy?.layout.process };
-  const cell = cellFor({ ...request, type, kind: "temporary" }, context);
+  const { span } = name;
+  const cell = temporaryCell(name, type, context);
   const target = targetOfCell(cell, span, context);
   const blanks = blankCells([cell], span, context).map((blank) => ({ ...blank, shownAs }));
   const scope = lowerScope(target, { ...place, cleanUp: [...blanks, ...place.cleanUp] });

@@ -54,6 +54,11 @@ export function cellFor(request: CellRequest, context: Context): Cell {
   });
 }
 
+export function temporaryCell({ text, span }: ast.Name, type: ir.Type, context: Context): Cell {
+  const request = { key: `${text} ${span.start}`, name: text, span, process: context.copy?.layout.process };
+  return cellFor({ ...request, type, kind: "temporary" }, context);
+}
+
 /** Returns the cell of the running member, or of `member`. */
 export function targetOfCell(
   { slot, process, stored, type }: Cell,

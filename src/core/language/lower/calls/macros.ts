@@ -16,7 +16,7 @@ import { lowerTarget } from "../targets.js";
 import { raiseFlag, withFlag } from "../temporaries.js";
 import { hasInstants } from "../time/instants.js";
 import { bindVarParameter } from "../var-parameters.js";
-import { blankCells, type Cell, cellFor, fillCell, readCell } from "./cells.js";
+import { blankCells, type Cell, fillCell, readCell, temporaryCell } from "./cells.js";
 
 /*
  * The use of a macro becomes its statements. Those of a use in an expression come first, and leave a binding:
@@ -33,7 +33,7 @@ function macroOf(use: ast.Expr | Use, context: Context): ast.MacroDeclaration | 
   return symbol?.kind === "macro" ? symbol.declaration : undefined;
 }
 
-export function usesMacro(e: ast.Expr, context: Context): boolean {
+function usesMacro(e: ast.Expr, context: Context): boolean {
   return allExpressions([e]).some((part) => macroOf(part, context) !== undefined);
 }
 
@@ -44,7 +44,7 @@ export function lowerMacrosIn(e: ast.Expr, place: Place, context: Context): ir.B
   if (e.kind !== "binary" || !usesMacro(e.right, context))
     return lowerMacrosIn(present(subexpressions(e)[0]), place, context);
   const { span, operator } = e;
-  const cell = resultCell({ text: operator, span: e.right.span }, BOOL, context);
+  const cell = temporaryCell({ text: operator, span: e.right.span }, BOOL, context);
   const evaluate = (side: ast.Expr): ir.Block => [
     ...lowerMacrosIn(side, place, context),
     fillCell(cell, lowerValue(side, context), context),
@@ -101,7 +101,7 @@ export function expandMacro(use: Use, place: Place, context: Context): ir.Block 
     const type = hasResult(macro) ? context.concrete(result) : undefined;
     // An inferred range is no promise, but an inferred `time` is.
     const isExact = macro.result !== undefined || (type !== undefined && hasInstants(type));
-    const cell = type && resultCell(macro.name, isExact ? type : withAnyBounds(type), context);
+    const cell = type && temporaryCell(macro.name, isExact ? type : withAnyBounds(type), context);
     const jumps = jumpsOf(macro.body.statements).filter((jump) => jump !== macro.body.statements.at(-1));
     // An error about guest code belongs to the use, where a label can stand.
     const then = withFlag(jumps[0], { ...place, guest: undefined, loops: [] }, context, (hasReturned, inner) =>
@@ -127,11 +127,6 @@ export function lowerMacroReturn(
   const { cell, hasReturned } = present(place.macro);
   const store = fillCell(cell, lowerChecked(present(value), cell.type, context), context);
   return [{ ...store, span }, ...(hasReturned ? raiseFlag(hasReturned, span) : [])];
-}
-
-function resultCell({ text, span }: ast.Name, type: ir.Type, context: Context): Cell {
-  const request = { key: `${text} ${span.start}`, name: text, span, process: context.copy?.layout.process };
-  return cellFor({ ...request, type, kind: "temporary" }, context);
 }
 
 /** Moves the value of a cell to a binding, for which the node then stands. */
