@@ -16,6 +16,8 @@ import { deadlineTooShort } from "./time/errors.js";
  * here, also in a spec with other errors. The interpreter evaluates the rest.
  */
 
+export const ARITHMETIC = ["+", "-", "*", "div", "mod"] as const;
+
 /**
  * A constant whose value makes lowering impossible. `reportConstantErrors` catches it; it never leaves lowering. It has
  * no diagnostic for an unknown name, which is already reported.
@@ -40,8 +42,7 @@ function evaluate(expr: ast.Expr, context: Context): number {
     case "paren":
       return evaluateBound(expr.inner, context);
     case "unary":
-      if (expr.operator === "-") return -evaluateBound(expr.operand, context);
-      break;
+      return expr.operator === "-" ? -evaluateBound(expr.operand, context) : interpretBound(expr, context);
     case "binary":
       return evaluateBinary(expr, context);
     case "name":
@@ -49,25 +50,17 @@ function evaluate(expr: ast.Expr, context: Context): number {
     case "call":
       return evaluateCall(expr, context);
     default:
+      return interpretBound(expr, context);
   }
-  return interpretBound(expr, context);
 }
 
 function evaluateBinary(expr: ast.ExprNode<"binary">, context: Context): number {
-  switch (expr.operator) {
-    case "+":
-    case "-":
-    case "*":
-      return compute(expr.operator, evaluateBound(expr.left, context), evaluateBound(expr.right, context));
-    case "div":
-    case "mod": {
-      const [left, right] = [evaluateBound(expr.left, context), evaluateBound(expr.right, context)];
-      if (right <= 0) throw new ConstantError(boundDivision(expr.right.span, expr.operator, right));
-      return compute(expr.operator, left, right);
-    }
-    default:
-      return interpretBound(expr, context);
-  }
+  const operator = ARITHMETIC.find((each) => each === expr.operator);
+  if (operator === undefined) return interpretBound(expr, context);
+  const [left, right] = [evaluateBound(expr.left, context), evaluateBound(expr.right, context)];
+  if ((operator === "div" || operator === "mod") && right <= 0)
+    throw new ConstantError(boundDivision(expr.right.span, operator, right));
+  return compute(operator, left, right);
 }
 
 function evaluateName(expr: ast.ExprNode<"name">, context: Context): number {

@@ -8,7 +8,7 @@ import type * as ast from "../syntax/ast.js";
 import { declarationsOf } from "../syntax/visit.js";
 import type { TypedSpec } from "../typing/typed-spec.js";
 import { isNumeric } from "../typing/unify.js";
-import { ConstantError, isRecursive, symbolOfName } from "./bounds.js";
+import { ARITHMETIC, ConstantError, isRecursive, symbolOfName } from "./bounds.js";
 import { asKind, type Context, lookUp } from "./context.js";
 import { lowerPart } from "./expressions.js";
 
@@ -18,8 +18,6 @@ import { lowerPart } from "./expressions.js";
  * expressions. Types are cached and compared with these, so `1..N` is never `1..3`. Code that decides by the number in
  * a bound must be right for all values, or refuse. compare-sizes.ts looks for code that does neither.
  */
-
-const ARITHMETIC: readonly BoundOperator[] = ["+", "-", "*", "div", "mod"];
 
 /** @throws ConstantError if the spec has no constant of this name that a proof can vary */
 export function constantToVary(name: string, typed: TypedSpec, use?: Span): ast.ConstDeclaration {
@@ -96,7 +94,7 @@ export class SymbolicConstants {
         return expr.operator === "-" ? combineBounds("-", 0, this.boundOf(expr.operand, context)) : undefined;
       case "binary": {
         const operator = ARITHMETIC.find((each) => each === expr.operator);
-        return operator && this.#combine(operator, [expr.left, expr.right], context);
+        return operator && this.#combine(operator, expr, context);
       }
       case "call": {
         const { kind, name } = symbolOfName(expr.callee, context);
@@ -111,8 +109,7 @@ export class SymbolicConstants {
     }
   }
 
-  #combine(operator: BoundOperator, [left, right]: readonly ast.Expr[], context: Context): ir.Bound | undefined {
-    if (left === undefined || right === undefined) return undefined;
+  #combine(operator: BoundOperator, { left, right }: ast.ExprNode<"binary">, context: Context): ir.Bound {
     const second = this.boundOf(right, context);
     if ((operator === "div" || operator === "mod") && typeof second !== "number")
       throw new ConstantError(boundNotArithmetic(right.span, this.names));
