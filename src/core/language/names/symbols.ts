@@ -52,6 +52,9 @@ interface HasSteps {
 
 export interface ProcedureSymbol extends Declared<"procedure", ast.ProcedureDeclaration>, HasSteps {}
 
+/** What can have parameters and a result. */
+export type Callable = DefinitionSymbol | MacroSymbol | ProcedureSymbol;
+
 /** A body with labels. */
 export type Routine = ProcessSymbol | ProcedureSymbol;
 

@@ -1,7 +1,7 @@
 import { isInside } from "../../base/source.js";
 import { withFirstUse } from "../errors/maps.js";
 import { isUndetermined } from "../errors/types.js";
-import type { DefinitionSymbol, MacroSymbol, ProcedureSymbol } from "../names/symbols.js";
+import type { Callable } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import type { Inference } from "./context.js";
 import { infer } from "./expressions.js";
@@ -14,8 +14,6 @@ import { ERROR_TYPE, mapParts, unbounded } from "./unify.js";
  * inference is repeated, and its parameters start with the types of the arguments of its first use. A spec
  * without errors in its first pass has no open definition.
  */
-
-type Callable = DefinitionSymbol | MacroSymbol | ProcedureSymbol;
 
 /** Marks definitions as open if the diagnostics from index `reported` on are about a type that nothing decides. */
 export function markIfOpen(t: Inference, symbols: readonly Callable[], reported: number): void {

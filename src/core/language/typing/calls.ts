@@ -1,12 +1,5 @@
 import { wrongFieldName } from "../errors/maps.js";
-import {
-  type DefinitionSymbol,
-  type MacroSymbol,
-  type ProcedureSymbol,
-  type ProcessSymbol,
-  processNamedBy,
-  type VariantSymbol,
-} from "../names/symbols.js";
+import { type Callable, type ProcessSymbol, processNamedBy, type VariantSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { markIfMistaken, mentionFirstUse, recordArguments, withKeysOf } from "./argument-types.js";
 import type { Inference } from "./context.js";
@@ -30,12 +23,7 @@ import { BOOL, ERROR_TYPE, INT, stateTypeOf } from "./unify.js";
  */
 
 /** `f(a, b)`, or `f` alone. A generic definition or macro gets new types at each use. */
-export function inferUse(
-  t: Inference,
-  use: ast.Node,
-  symbol: DefinitionSymbol | MacroSymbol | ProcedureSymbol,
-  given: readonly ast.Expr[],
-): Type {
+export function inferUse(t: Inference, use: ast.Node, symbol: Callable, given: readonly ast.Expr[]): Type {
   t.firstUse.getOrInsert(symbol, use);
   recordArguments(t, symbol, given);
   const signature = inferSignature(t, symbol);

@@ -1,14 +1,6 @@
 import type { Diagnostic } from "../../base/diagnostic.js";
 import { mismatch, noneNotPossible, typeAsValue } from "../errors/types.js";
-import type {
-  AnySymbol,
-  BindingSymbol,
-  ChannelSymbol,
-  DefinitionSymbol,
-  MacroSymbol,
-  ProcedureSymbol,
-  ResolvedSpec,
-} from "../names/symbols.js";
+import type { AnySymbol, BindingSymbol, Callable, ChannelSymbol, ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { TypeDescriber } from "./describe-types.js";
 import { conversionHint, sameValueHint } from "./error-hints.js";
@@ -37,7 +29,7 @@ export class Inference {
   readonly bindingType = new Map<BindingSymbol, Type>();
   readonly declaredType = new Map<ast.ConstDeclaration | ast.VarDeclaration, Type>();
   readonly channelType = new Map<ChannelSymbol, { readonly key: Type | undefined; readonly message: Type }>();
-  readonly signature = new Map<DefinitionSymbol | MacroSymbol | ProcedureSymbol, Signature>();
+  readonly signature = new Map<Callable, Signature>();
   readonly instantiation = new Map<ast.Node, ReadonlyMap<TypeVariable, Type>>();
   readonly variantFields = new Map<ast.VariantDeclaration, readonly Type[]>();
   readonly writtenType = new Map<ast.TypeExpr, Type>();
@@ -46,7 +38,7 @@ export class Inference {
   readonly parameterTypes = new Map<ast.ActionDeclaration, readonly Type[]>();
   readonly inferred = new Set<ast.Declaration>();
   /** Definitions and macros whose type is being inferred or is known. */
-  readonly inProgress = new Set<DefinitionSymbol | MacroSymbol | ProcedureSymbol>();
+  readonly inProgress = new Set<Callable>();
   /** Type parameters of definitions, which are never bound. */
   readonly generic = new Set<number>();
   /** The types that `<`, `min` and `max` have met, outside the definitions that are already generalised. */
@@ -68,9 +60,9 @@ export class Inference {
   readonly lateOptionals: LatePart[] = [];
 
   /** Definitions whose parameters need the types of their arguments (argument-types.ts), and these types. */
-  readonly foundOpen = new Set<DefinitionSymbol | MacroSymbol | ProcedureSymbol>();
+  readonly foundOpen = new Set<Callable>();
   readonly argumentType = new Map<ast.Parameter, Type>();
-  readonly firstUse = new Map<DefinitionSymbol | MacroSymbol | ProcedureSymbol, ast.Node>();
+  readonly firstUse = new Map<Callable, ast.Node>();
   readonly passedKeys: PassedKeys[] = [];
 
   /** @param knownOptionals the `lateOptionals` of earlier passes */
@@ -80,7 +72,7 @@ export class Inference {
     /** See `inferTypes`. */
     readonly numbers: GivenNumbers | undefined = undefined,
     /** The `foundOpen` of earlier passes. */
-    readonly open: ReadonlySet<DefinitionSymbol | MacroSymbol | ProcedureSymbol> = new Set(),
+    readonly open: ReadonlySet<Callable> = new Set(),
     readonly lateMaps: LateMaps = new Map(),
     /** False to leave out the expressions that are only displayed. */
     readonly hasDisplay = true,

@@ -1,7 +1,7 @@
 import { shortText } from "../errors/quote-expression.js";
 import { mismatch } from "../errors/types.js";
 import { hasResult } from "../names/macro-results.js";
-import type { DefinitionSymbol, MacroSymbol, ProcedureSymbol, ProcessSymbol } from "../names/symbols.js";
+import type { Callable, ProcessSymbol } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { memoryBoundsOf } from "../syntax/memory.js";
 import { boundsIn } from "../syntax/visit.js";
@@ -177,10 +177,7 @@ export function inferConstant(t: Inference, d: ast.ConstDeclaration): Type {
  * Returns the type of a definition or macro. Undefined while it is being inferred: then it lies on a cycle that is
  * already reported.
  */
-export function inferSignature(
-  t: Inference,
-  symbol: DefinitionSymbol | MacroSymbol | ProcedureSymbol,
-): Signature | undefined {
+export function inferSignature(t: Inference, symbol: Callable): Signature | undefined {
   const cached = t.signature.get(symbol);
   if (cached !== undefined || t.inProgress.has(symbol)) return cached;
   const members = t.resolved.recursion.get(symbol.declaration);

@@ -1,5 +1,5 @@
 import { isInside } from "../../base/source.js";
-import type { DefinitionSymbol, MacroSymbol, ProcedureSymbol } from "../names/symbols.js";
+import type { Callable } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import type { Inference } from "./context.js";
 import { reachedFrom } from "./reached.js";
@@ -11,8 +11,6 @@ import { keysOf, mapParts, partsOf } from "./unify.js";
  * built with one key type, and a recursive definition has one for each parameter. So all their uses must agree on it.
  * Bounds have no values yet: this file collects the uses, and lower/maps.ts compares them.
  */
-
-type Callable = DefinitionSymbol | MacroSymbol | ProcedureSymbol;
 
 /** A function in an argument. The parameter is the `subject`. */
 export interface PassedKeys extends KeyUse {

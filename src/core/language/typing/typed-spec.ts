@@ -1,11 +1,4 @@
-import type {
-  BindingSymbol,
-  ChannelSymbol,
-  DefinitionSymbol,
-  MacroSymbol,
-  ProcedureSymbol,
-  ResolvedSpec,
-} from "../names/symbols.js";
+import type { BindingSymbol, Callable, ChannelSymbol, ResolvedSpec } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 
 /**
@@ -44,7 +37,7 @@ export interface TypedSpec {
   readonly bindingType: ReadonlyMap<BindingSymbol, Type>;
   readonly declaredType: ReadonlyMap<ast.ConstDeclaration | ast.VarDeclaration, Type>;
   readonly channelType: ReadonlyMap<ChannelSymbol, { readonly key: Type | undefined; readonly message: Type }>;
-  readonly signature: ReadonlyMap<DefinitionSymbol | MacroSymbol | ProcedureSymbol, Signature>;
+  readonly signature: ReadonlyMap<Callable, Signature>;
   /**
    * The type arguments of each use of a generic definition or macro, by its `parametric` variables. A use is a `name`
    * or `call` expression, or the statement.
