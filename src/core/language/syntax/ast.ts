@@ -275,24 +275,13 @@ export interface RefinesDeclaration extends Declared {
   readonly mappings: readonly Mapping[];
 }
 
-export type Mapping =
-  | { readonly kind: "variable"; readonly span: Span; readonly name: Name; readonly value: Expr }
+export type Mapping = Node & { readonly value: Expr } & MappedPart;
+
+type MappedPart =
+  | { readonly kind: "variable"; readonly name: Name }
   /** The value is a label of the abstract process, or an `if` or `match` whose branches are labels. */
-  | {
-      readonly kind: "at";
-      readonly span: Span;
-      readonly process: Name;
-      readonly parameter: Name | undefined;
-      readonly value: Expr;
-    }
-  | {
-      readonly kind: "local";
-      readonly span: Span;
-      readonly process: Name;
-      readonly parameter: Name | undefined;
-      readonly name: Name;
-      readonly value: Expr;
-    };
+  | { readonly kind: "at"; readonly process: Name; readonly parameter: Name | undefined }
+  | { readonly kind: "local"; readonly process: Name; readonly parameter: Name | undefined; readonly name: Name };
 
 export interface ModelDeclaration extends Declared {
   readonly kind: "model";

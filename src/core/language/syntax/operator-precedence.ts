@@ -1,6 +1,7 @@
+import { present } from "../../base/present.js";
 import { cover, type Span } from "../../base/source.js";
 import { isBitOperator } from "../../model/bits.js";
-import type { BinaryOperator, Expr, ExprNode, UnaryOperator } from "./ast.js";
+import type { Expr, ExprNode, UnaryOperator } from "./ast.js";
 
 /*
  * Applies precedence to the flat list `operand (operator operand)*` that the grammar returns, by Dijkstra's shunting
@@ -12,7 +13,7 @@ import type { BinaryOperator, Expr, ExprNode, UnaryOperator } from "./ast.js";
  */
 
 /** Precedence of each operator; a greater number binds tighter. */
-const LEVEL: Readonly<Record<BinaryOperator, number>> = {
+const LEVEL = {
   "~>": 1,
   until: 1,
   "<=>": 2,
@@ -44,7 +45,10 @@ const LEVEL: Readonly<Record<BinaryOperator, number>> = {
   "*": 16,
   div: 16,
   mod: 16,
-};
+} as const;
+
+export type BinaryOperator = keyof typeof LEVEL;
+
 const LOGICAL_PREFIX = 6;
 const MINUS = 17;
 /** `at` and `is` have the precedence of the comparisons. */
@@ -182,7 +186,5 @@ function foldRow(operator: BinaryOperator, operands: readonly Expr[]): Expr {
 }
 
 function takeOperand(operands: Expr[]): Expr {
-  const last = operands.pop();
-  if (last === undefined) throw new Error("a flat expression lacks an operand");
-  return last;
+  return present(operands.pop());
 }

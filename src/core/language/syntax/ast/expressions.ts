@@ -1,5 +1,5 @@
 import type { Span } from "../../../base/source.js";
-import type { BitOperator } from "../../../model/bits.js";
+import type { BinaryOperator } from "../operator-precedence.js";
 
 /** `A(p, _)`: steps of an action or a process; `undefined` stands for `_`. */
 export interface StepReference extends Node {
@@ -11,33 +11,7 @@ export interface StepReference extends Node {
 
 export type UnaryOperator = "not" | "-" | "always" | "eventually";
 
-export type BinaryOperator =
-  | "~>"
-  | "until"
-  | "<=>"
-  | "=>"
-  | "or"
-  | "and"
-  | "=="
-  | "!="
-  | "<"
-  | "<="
-  | ">"
-  | ">="
-  | "in"
-  | "not in"
-  | "subset of"
-  | "union"
-  | "\\"
-  | "intersect"
-  | ".."
-  | "+"
-  | "-"
-  | "++"
-  | "*"
-  | "div"
-  | "mod"
-  | BitOperator;
+export type { BinaryOperator };
 
 /**
  * `x, y in S when p`: each pattern ranges over S independently. Elements that do not match are skipped, and so are

@@ -63,18 +63,11 @@ export function parseMistake(row: string): CommonMistake {
   return { pattern: parsePattern(phrase), replacements, example, code, message, hint, correction };
 }
 
+/** A part that matches zero tokens. */
+type Anchor = "statement" | "declaration" | "inline" | "end" | "failure";
+
 interface PatternPart {
-  readonly kind:
-    | "token"
-    | "line"
-    | "lines"
-    | "path"
-    | "value"
-    | "statement"
-    | "declaration"
-    | "inline"
-    | "end"
-    | "failure";
+  readonly kind: "token" | "line" | "lines" | "path" | "value" | Anchor;
   readonly texts: readonly string[];
   readonly name: string | undefined;
   /** True if no blank may separate it from the part before. */
@@ -90,7 +83,7 @@ interface TokenPattern {
   readonly required: readonly (readonly string[])[];
 }
 
-const ANCHORS: Readonly<Record<string, PatternPart["kind"]>> = {
+const ANCHORS: Readonly<Record<string, Anchor>> = {
   "^": "statement",
   "^^": "declaration",
   "&": "inline",
