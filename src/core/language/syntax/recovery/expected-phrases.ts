@@ -16,12 +16,8 @@ const BEFORE_BINDERS = ["forall", "exists", "pick", "for", "the", "(", "[", "{",
 
 export function missingSigns(failure: ParseFailure): readonly Repair[] {
   if (failure.before.text === ".") {
-    return [
-      {
-        diagnostic: errors.missing(failure.gap, "the name of a field", "after `.`"),
-        edits: [insert(failure.gap.end, "x ")],
-      },
-    ];
+    const diagnostic = errors.missing(failure.gap, "the name of a field", "after `.`");
+    return [{ diagnostic, edits: [insert(failure.gap.end, "x ")] }];
   }
   const signs = [...OFTEN_MISSING];
   // These can also be names, and would be parsed as such elsewhere.
@@ -98,7 +94,9 @@ export function reportExpected(failure: ParseFailure, draft: Draft): Diagnostic 
   const offset = failure.gap.end;
   const isAllowed = (phrase: string): boolean => draft.reach([insert(offset, ` ${phrase} `)]) > offset;
   const kind = SAMPLE_PHRASES.find(([phrase]) => isAllowed(phrase));
-  const words = kind ? [] : firstTwo(POSSIBLE_WORDS, (word) => isExpected(word, failure) && isAllowed(word));
+  // Lazy, because each test parses the text.
+  const allowed = POSSIBLE_WORDS.values().filter((word) => isExpected(word, failure) && isAllowed(word));
+  const words = kind ? [] : allowed.take(2).toArray();
   const wanted = kind ? [kindAfter(failure, kind[1])] : words.map((word) => `\`${word}\``);
   const only = words.length === 1 ? words[0] : undefined;
   if (failure.token.kind === "end") return errors.expected(failure.gap, wanted, undefined);
@@ -113,16 +111,6 @@ export function reportExpected(failure: ParseFailure, draft: Draft): Diagnostic 
   const lacksColon = only === ":" && /^\w/.test(failure.token.text);
   const correction = lacksColon ? ({ kind: "prepend", code: only } as const) : undefined;
   return errors.expected(failure.token.span, wanted, describeToken(failure.token), { correction });
-}
-
-/** Returns the first two allowed words, and tests no more than necessary. */
-function firstTwo(words: readonly string[], isAllowed: (word: string) => boolean): readonly string[] {
-  const found: string[] = [];
-  for (const word of words) {
-    if (isAllowed(word)) found.push(word);
-    if (found.length === 2) break;
-  }
-  return found;
 }
 
 /** False for words that may follow any value, unless little else is allowed there. */
