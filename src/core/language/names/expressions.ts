@@ -1,5 +1,6 @@
-import { didYouMean, type Hint } from "../../base/diagnostic.js";
+import { type Diagnostic, didYouMean, type Hint } from "../../base/diagnostic.js";
 import { observeMemory } from "../../base/memory-observer.js";
+import { present } from "../../base/present.js";
 import { suggest } from "../../base/suggest.js";
 import { procedureAsProcess } from "../errors/calls.js";
 import {
@@ -28,7 +29,7 @@ import { bind, labelSinceBinding, type NameContext, type NameResolver, nestedCon
 import { resolveMacroResult } from "./statements.js";
 import { type AnySymbol, isValue, type ProcessSymbol } from "./symbols.js";
 import { resolveType } from "./types.js";
-import { reportUnknownFunction, reportUnknownValue } from "./unknown-names.js";
+import { reportUnknownFunction, unknownValue } from "./unknown-names.js";
 
 export function resolveExpression(r: NameResolver, context: NameContext, e: ast.Expr): void {
   observeMemory();
@@ -128,7 +129,7 @@ function resolveName(r: NameResolver, context: NameContext, e: ast.ExprNode<"nam
     if (process !== undefined) r.report(labelAsValue(e.span, e.text, process));
     else if (e.text === FLUSHED.name && hasMemoryModel(r.spec)) r.symbolOf.set(e, FLUSHED);
     else if (e.text === NOW.name) r.symbolOf.set(e, NOW);
-    else reportUnknownValue(r, context, e);
+    else r.report(unknownValue(r, context, e));
     return;
   }
   if (r.isAmbiguous(symbol)) return;
@@ -204,8 +205,7 @@ export function checkArgumentCount(
 }
 
 function checkBuiltinCount(r: NameResolver, e: ast.ExprNode<"call">, symbol: AnySymbol): void {
-  const builtin = builtins.get(symbol.name);
-  if (builtin === undefined) throw new Error(`no built-in ${symbol.name}`);
+  const builtin = present(builtins.get(symbol.name));
   if (e.arguments.length >= builtin.min && e.arguments.length <= builtin.max) return;
   const expected = builtin.min === builtin.max ? countText(builtin.min) : "one or two arguments";
   r.report(argumentCount(e.span, symbol, builtin.usage, expected, e.arguments.length));
@@ -226,7 +226,7 @@ function resolveField(r: NameResolver, context: NameContext, e: ast.ExprNode<"fi
 function resolveAt(r: NameResolver, context: NameContext, e: ast.ExprNode<"at">): void {
   const process = processIn(context, e.process);
   if (process === undefined) {
-    reportNoProcess(r, context, e);
+    r.report(noProcess(r, context, e));
     return;
   }
   resolveProcess(r, context, e.process, process);
@@ -235,32 +235,28 @@ function resolveAt(r: NameResolver, context: NameContext, e: ast.ExprNode<"at">)
     for (const { name, first } of repeatedNames(e.labels)) r.report(rankedTwice(name, first));
 }
 
-function reportNoProcess(r: NameResolver, context: NameContext, at: ast.ExprNode<"at">): void {
+function noProcess(r: NameResolver, context: NameContext, at: ast.ExprNode<"at">): Diagnostic | undefined {
   const e = at.process;
   const processes = [...r.processes.values()];
   if (e.kind === "index" && processes.some((p) => p.name === shortText(e.target) && !processIn(context, e.target)))
     // The process shares its name with another declaration, which is reported.
-    return;
+    return undefined;
   const name = e.kind === "name" ? e.text : e.kind === "call" ? e.callee.text : undefined;
   const named = name === undefined ? undefined : context.scope.find(name);
-  if (name !== undefined && named === undefined) {
-    r.report(notAProcess(e.span, `\`${name}\``, suggestProcess(name, processes)));
-    return;
-  }
-  if (named?.kind === "procedure") {
-    r.report(procedureAsProcess(e.span, named, callerOf(r, named), ` at ${named.name}.${at.labels[0]?.text}`));
-    return;
-  }
+  if (name !== undefined && named === undefined)
+    return notAProcess(e.span, `\`${name}\``, suggestProcess(name, processes));
+  if (named?.kind === "procedure")
+    return procedureAsProcess(e.span, named, callerOf(r, named), ` at ${named.name}.${at.labels[0]?.text}`);
   const before = r.diagnostics.length;
   resolveExpression(r, context, e);
-  if (r.diagnostics.length > before || r.isAmbiguous(named)) return;
+  if (r.diagnostics.length > before || r.isAmbiguous(named)) return undefined;
   const label = at.labels[0]?.text;
   const owner = processes.find((p) => p.parameter !== undefined && p.labelIndices.has(label ?? ""));
   const hint =
     owner !== undefined && shortText(e) !== undefined
       ? `write \`${owner.name}(${shortText(e)}) at ${label}\``
       : undefined;
-  r.report(notAProcess(e.span, quote(e), hint));
+  return notAProcess(e.span, quote(e), hint);
 }
 
 function suggestProcess(name: string, processes: readonly ProcessSymbol[]): Hint | undefined {

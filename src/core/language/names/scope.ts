@@ -89,8 +89,8 @@ export class NameResolver {
 
   constructor(readonly spec: ast.Spec) {}
 
-  report(diagnostic: Diagnostic): void {
-    this.diagnostics.push(diagnostic);
+  report(diagnostic: Diagnostic | undefined): void {
+    if (diagnostic !== undefined) this.diagnostics.push(diagnostic);
   }
 
   /** Returns the global names of these kinds. */

@@ -1,4 +1,4 @@
-import { correcting, type Hint } from "../../base/diagnostic.js";
+import { correcting, type Diagnostic, type Hint } from "../../base/diagnostic.js";
 import { isInside } from "../../base/source.js";
 import { suggest } from "../../base/suggest.js";
 import { bareLocal, notAValue, UNKNOWN_NAME, unknownName } from "../errors/names.js";
@@ -11,43 +11,27 @@ import { builtinNamed, builtins, FLUSHED } from "./builtin-names.js";
 import type { NameContext, NameResolver } from "./scope.js";
 import { type AnySymbol, type BindingSymbol, isValue } from "./symbols.js";
 
-export function reportUnknownValue(r: NameResolver, context: NameContext, e: ast.ExprNode<"name">): void {
+/** Returns the error to report now. Undefined if another one covers the name, or type inference reports it. */
+export function unknownValue(r: NameResolver, context: NameContext, e: ast.ExprNode<"name">): Diagnostic | undefined {
+  const advise = (hint: string): Diagnostic => unknownName(e.span, e.text, undefined, hint);
   const tested = findTested(r, e);
-  if (tested !== undefined) {
-    r.report(outsideVariantTest(e, tested));
-    return;
-  }
+  if (tested !== undefined) return outsideVariantTest(e, tested);
   const ended = findEnded(r, context, e.text);
   if (ended !== undefined) {
     const keep = "to keep its value, use a local `var`";
-    r.reportLost(
-      ended,
-      unknownName(e.span, e.text, undefined, `\`${e.text}\` ends with the block that binds it: ${keep}`),
-    );
-    return;
+    r.reportLost(ended, advise(`\`${e.text}\` ends with the block that binds it: ${keep}`));
+    return undefined;
   }
-  if (isAssignedAbove(r, e)) return;
+  if (isAssignedAbove(r, e)) return undefined;
   const enumeration = findEnumeration(r, e);
-  if (enumeration !== undefined) {
-    if (enumeration.first === e) r.report(unknownName(e.span, e.text, undefined, enumeration.hint));
-    return;
-  }
+  if (enumeration !== undefined) return enumeration.first === e ? advise(enumeration.hint) : undefined;
   for (const process of r.processes.values()) {
     const local = process.locals.find((l) => l.name === e.text);
-    if (local !== undefined) {
-      r.report(bareLocal(e.span, local, process));
-      return;
-    }
+    if (local !== undefined) return bareLocal(e.span, local, process);
   }
-  if (e.text === FLUSHED.name) {
-    r.report(unknownName(e.span, e.text, undefined, "declare it. The built-in `flushed` needs a model with `memory`"));
-    return;
-  }
+  if (e.text === FLUSHED.name) return advise("declare it. The built-in `flushed` needs a model with `memory`");
   const builtin = builtinNamed(e.text);
-  if (builtin !== undefined) {
-    r.report(notAValue(e.span, builtin));
-    return;
-  }
+  if (builtin !== undefined) return notAValue(e.span, builtin);
   const isSent = isMessage(r, e);
   const candidates = [...context.scope.visible()]
     .filter((symbol) => isValue(symbol) && !(isSent && symbol.kind === "channel"))
@@ -55,7 +39,7 @@ export function reportUnknownValue(r: NameResolver, context: NameContext, e: ast
   const suggestion = foreignValue(e.text) ?? suggest(e.text, [...candidates, "true", "false", "none"]);
   const advice = parameterHint(r, context, e.text) ?? valueHint(e.text);
   const fallback = isSent && suggestion === undefined ? messageHint(e.text) : undefined;
-  r.report(unknownName(e.span, e.text, suggestion, advice ?? fallback));
+  return unknownName(e.span, e.text, suggestion, advice ?? fallback);
 }
 
 /** Returns the nearest name with this text that an earlier `is` of the same declaration binds. */
