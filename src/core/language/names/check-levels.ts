@@ -30,6 +30,8 @@ function orderOf(declarations: readonly ast.Declaration[]): Order {
 function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): readonly Diagnostic[] {
   const check = (rule: Rule, parts = declarationExpressions(d)) => parts.flatMap((e) => uses.check(e, rule));
   switch (d.kind) {
+    case "import":
+    case "include":
     case "type":
       return [];
     case "def":
@@ -105,9 +107,6 @@ function checkDeclaration(order: Order, uses: StateUses, d: ast.Declaration): re
         ...check(oneState("a `show`", true), declarationExpressions({ ...d, parameters: [] })),
       ];
     }
-    case "import":
-    case "include":
-      return [];
     case "refines":
       return check(oneState("a refinement mapping", false, true));
   }

@@ -129,7 +129,7 @@ function resolveProcessMapping(
     r.report(stepArguments(name.span, process, parameters, parameter === undefined ? 0 : 1));
   }
   if (mapping.kind === "at") {
-    resolveLabels(r, context, mapping.value, process, abstract);
+    resolveLabels(r, context, mapping.value, process, abstract.spec.name.text);
     return labelPart(process);
   }
   if (!process.locals.some((local) => local.name === mapping.name.text)) {
@@ -141,31 +141,24 @@ function resolveProcessMapping(
 }
 
 /** Resolves a label of the abstract process, or an `if` or `match` whose branches are such labels. */
-function resolveLabels(
-  r: NameResolver,
-  context: NameContext,
-  e: ast.Expr,
-  process: ProcessSymbol,
-  abstract: ResolvedSpec,
-): void {
+function resolveLabels(r: NameResolver, context: NameContext, e: ast.Expr, process: ProcessSymbol, spec: string): void {
   switch (e.kind) {
     case "name":
       checkLabel(r, { text: e.text, span: e.span }, process);
       return;
     case "paren":
-      resolveLabels(r, context, e.inner, process, abstract);
+      resolveLabels(r, context, e.inner, process, spec);
       return;
     case "if":
-      resolveLabels(r, withCondition(r, context, e.condition), e.then, process, abstract);
-      resolveLabels(r, context, e.else, process, abstract);
+      resolveLabels(r, withCondition(r, context, e.condition), e.then, process, spec);
+      resolveLabels(r, context, e.else, process, spec);
       return;
     case "match":
       resolveExpression(r, context, e.subject);
-      for (const arm of e.arms)
-        resolveLabels(r, withPattern(r, context, arm.pattern, "arm"), arm.body, process, abstract);
+      for (const arm of e.arms) resolveLabels(r, withPattern(r, context, arm.pattern, "arm"), arm.body, process, spec);
       return;
     default:
-      r.report(notALabelMapping(e.span, abstract.spec.name.text));
+      r.report(notALabelMapping(e.span, spec));
   }
 }
 
