@@ -186,7 +186,7 @@ const SIZE_NAMES = /^(len|length|size|count|card|cardinality)$/i;
 
 function fieldHint(t: Inference, name: ast.Name, target: ast.Expr, type: Type): string | undefined {
   const [field, text] = [name.text, shortText(target) ?? "…"];
-  const isType = target.kind === "name" && t.symbol(target)?.kind === "type";
+  const isType = t.isTypeName(target);
   if (isType && t.resolved.globals.get(field)?.kind === "variant")
     return `write a variant without its type: \`${field}\``;
   if (type.kind === "seq" || type.kind === "set") {

@@ -86,6 +86,10 @@ export class Inference {
     return this.resolved.symbolOf.get(node);
   }
 
+  isTypeName(e: ast.Expr): boolean {
+    return e.kind === "name" && this.symbol(e)?.kind === "type";
+  }
+
   fresh(): Type {
     return this.types.fresh();
   }
@@ -146,11 +150,7 @@ export class Inference {
       const needed = this.types.prune(expected);
       const hint = needed.kind === "function" ? sameValueHint(this, e, actual, needed) : undefined;
       this.report(noneNotPossible(e.span, but, hint));
-    } else if (
-      e.kind === "name" &&
-      this.symbol(e)?.kind === "type" &&
-      this.types.nonOptional(expected).kind !== "set"
-    ) {
+    } else if (e.kind === "name" && this.isTypeName(e) && this.types.nonOptional(expected).kind !== "set") {
       const hint =
         `write \`pick x in ${e.text} { … }\` in a step, \`forall x in ${e.text}: …\` in a condition, ` +
         `or \`var x: T in ${e.text}\` for initial values`;

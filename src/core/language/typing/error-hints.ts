@@ -132,7 +132,7 @@ function toSetHint(t: Inference, e: ast.Expr, given: Type, of: Type, text: strin
 /** True for `(A, B)`, `{p: A, q: B}` with names of types, which are probably meant as a type. */
 function isMadeOfTypes(t: Inference, e: ast.Expr): boolean {
   const parts = e.kind === "tuple" ? e.items : e.kind === "record" ? e.fields.map(({ value }) => value) : [];
-  return parts.length > 0 && parts.every((part) => part.kind === "name" && t.symbol(part)?.kind === "type");
+  return parts.length > 0 && parts.every((part) => t.isTypeName(part));
 }
 
 /** Returns a hint for a whole function in the position of one of its values. */

@@ -93,42 +93,34 @@ function inferPass(t: Inference): Inference {
 function toTypedSpec(t: Inference): TypedSpec {
   const substitute = (type: Type): Type =>
     t.types.substitute(type, (unknown) => (t.numbers !== undefined || t.generic.has(unknown.id) ? unknown : BOOL));
-  const substituteAll = <K>(map: ReadonlyMap<K, Type>): ReadonlyMap<K, Type> =>
-    new Map([...map].map(([key, type]) => [key, substitute(type)]));
+  const substituteAll = <K>(map: ReadonlyMap<K, Type>): ReadonlyMap<K, Type> => mapValues(map, substitute);
   return {
     resolved: t.resolved,
     hasOtherOrderInDisplay: t.hasOtherOrderInDisplay,
     typeOf: substituteAll(t.typeOf),
-    expectedType: new Map([...t.expectedType].map(([e, type]) => [e, t.types.substitute(type, (unknown) => unknown)])),
+    expectedType: mapValues(t.expectedType, (type) => t.types.substitute(type, (unknown) => unknown)),
     unorderedLoops: t.unorderedLoops,
-    patternType: new Map(
-      [...substituteAll(t.patternType)].map(([pattern, type]) => [
-        pattern,
-        type.kind === "option" && pattern.kind !== "equal" ? type.of : type,
-      ]),
+    patternType: mapValues(substituteAll(t.patternType), (type, pattern) =>
+      type.kind === "option" && pattern.kind !== "equal" ? type.of : type,
     ),
     bindingType: substituteAll(t.bindingType),
     declaredType: substituteAll(t.declaredType),
-    channelType: new Map(
-      [...t.channelType].map(([channel, { key, message }]) => [
-        channel,
-        { key: key === undefined ? undefined : substitute(key), message: substitute(message) },
-      ]),
-    ),
-    signature: new Map(
-      [...t.signature].map(([symbol, { parametric, parameters, result }]) => [
-        symbol,
-        { parametric, parameters: parameters.map(substitute), result: substitute(result) },
-      ]),
-    ),
-    instantiation: new Map([...t.instantiation].map(([use, chosen]) => [use, substituteAll(chosen)])),
-    variantFields: new Map([...t.variantFields].map(([variant, fields]) => [variant, fields.map(substitute)])),
-    writtenType: substituteAll(t.writtenType),
-    keyUses: keyUses(t).map(({ subject, use, own, given }) => ({
-      subject,
-      use,
-      own: substitute(own),
-      given: substitute(given),
+    channelType: mapValues(t.channelType, ({ key, message }) => ({
+      key: key && substitute(key),
+      message: substitute(message),
     })),
+    signature: mapValues(t.signature, ({ parametric, parameters, result }) => ({
+      parametric,
+      parameters: parameters.map(substitute),
+      result: substitute(result),
+    })),
+    instantiation: mapValues(t.instantiation, substituteAll),
+    variantFields: mapValues(t.variantFields, (fields) => fields.map(substitute)),
+    writtenType: substituteAll(t.writtenType),
+    keyUses: keyUses(t).map((use) => ({ ...use, own: substitute(use.own), given: substitute(use.given) })),
   };
+}
+
+function mapValues<K, V, W>(map: ReadonlyMap<K, V>, change: (value: V, key: K) => W): ReadonlyMap<K, W> {
+  return new Map([...map].map(([key, value]) => [key, change(value, key)]));
 }

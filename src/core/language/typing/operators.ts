@@ -28,16 +28,16 @@ export function inferBinary(t: Inference, e: ast.ExprNode<"binary">, hint: Type 
     case "<=>":
     case "~>":
     case "until":
-      return checkBoth(t, e, BOOL, BOOL, `\`${e.operator}\` combines bools`);
+      return checkBoth(t, e, BOOL, `\`${e.operator}\` combines bools`);
     case "+":
       return inferAddition(t, e, "`+` adds ints");
     case "-":
       return inferAddition(t, e, "`-` subtracts ints");
     case "*":
-      return checkBoth(t, e, INT, INT, "`*` multiplies ints");
+      return checkBoth(t, e, INT, "`*` multiplies ints");
     case "div":
     case "mod":
-      return checkBoth(t, e, INT, INT, `\`${e.operator}\` divides ints`);
+      return checkBoth(t, e, INT, `\`${e.operator}\` divides ints`);
     case "&":
     case "& ~":
     case "|":
@@ -46,7 +46,7 @@ export function inferBinary(t: Inference, e: ast.ExprNode<"binary">, hint: Type 
     case ">>":
       return inferBits(t, e);
     case "..":
-      checkBoth(t, e, INT, INT, "`..` needs ints");
+      checkBoth(t, e, INT, "`..` needs ints");
       return setOf(
         isConstantBound(t, e.left) && isConstantBound(t, e.right) ? { kind: "range", low: e.left, high: e.right } : INT,
       );
@@ -76,10 +76,10 @@ export function inferBinary(t: Inference, e: ast.ExprNode<"binary">, hint: Type 
   }
 }
 
-function checkBoth(t: Inference, e: ast.ExprNode<"binary">, sides: Type, result: Type, but: string): Type {
+function checkBoth(t: Inference, e: ast.ExprNode<"binary">, sides: Type, but: string): Type {
   check(t, e.left, sides, but);
   check(t, e.right, sides, but);
-  return result;
+  return sides;
 }
 
 /** What does the work of a bit operator on other types. */
@@ -113,7 +113,7 @@ function inferAddition(t: Inference, e: ast.ExprNode<"binary">, but: string): Ty
     const before = t.diagnostics.length;
     const type = infer(t, side, INT);
     if (t.types.unify(type, INT) || t.diagnostics.length > before) continue;
-    const hint = isTypeName(t, side) ? undefined : collectionHint(t, e.operator, type);
+    const hint = t.isTypeName(side) ? undefined : collectionHint(t, e.operator, type);
     if (hint === undefined) {
       t.reportMismatch(side, type, INT, but);
     } else if (before === atStart) {
@@ -187,13 +187,9 @@ function membershipHint({ operator }: ast.ExprNode<"binary">): string {
   return `to test membership, write \`x ${operator === "!=" ? "not in" : "in"} S\``;
 }
 
-function isTypeName(t: Inference, e: ast.Expr): boolean {
-  return e.kind === "name" && t.symbol(e)?.kind === "type";
-}
-
 /** Finds a type's name that is compared with a possible value of the type. */
 function comparedType(t: Inference, e: ast.Expr, other: Type): ast.Expr | undefined {
-  return isTypeName(t, e) && t.types.nonOptional(other).kind !== "set" ? e : undefined;
+  return t.isTypeName(e) && t.types.nonOptional(other).kind !== "set" ? e : undefined;
 }
 
 function comparisonHint(t: Inference, e: ast.ExprNode<"binary">): string | undefined {
