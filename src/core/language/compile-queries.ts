@@ -35,6 +35,10 @@ export interface Queries {
   readonly diagnostics: readonly Diagnostic[];
 }
 
+function refusal(diagnostics: readonly Diagnostic[]): Queries {
+  return { model: undefined, expressions: [], diagnostics };
+}
+
 /** Compiles expressions whose values are true or false. */
 export function compileConditions(
   model: Model,
@@ -49,7 +53,7 @@ export function compileConditions(
     const wrong = notACondition({ start: 0, end: text.length }, text.trim(), typeName(type));
     return [{ ...wrong, source: new Source("expression", text) }];
   });
-  return errors.length === 0 ? queries : { model: undefined, expressions: [], diagnostics: errors };
+  return errors.length === 0 ? queries : refusal(errors);
 }
 
 /** `isInterpreted`: true if only the interpreter evaluates them, so that they may name symmetric values. */
@@ -60,7 +64,7 @@ export function compileQueries(
   isInterpreted = false,
 ): Queries {
   const { values, source, errors } = parseQueries(model, texts, isInterpreted);
-  if (errors.length > 0) return { model: undefined, expressions: [], diagnostics: errors };
+  if (errors.length > 0) return refusal(errors);
   return compileExpressions(model, values, source, evaluate, isInterpreted);
 }
 
@@ -77,15 +81,8 @@ export function compileExpressions(
     const { span } = value;
     const parameters = isInterpreted ? symmetricParametersOf(value) : [];
     // No name of a spec has a blank.
-    return {
-      kind: "show",
-      name: { text: `query ${at}`, span },
-      parameters,
-      value,
-      says: undefined,
-      doc: undefined,
-      span,
-    };
+    const name = { text: `query ${at}`, span };
+    return { kind: "show", name, parameters, value, says: undefined, doc: undefined, span };
   });
   const bare = chosen && { ...chosen, expectations: [] };
   const own = spec.declarations.filter((each) => !imported.has(each));
@@ -98,22 +95,18 @@ export function compileExpressions(
     found.length > 0
       ? undefined
       : lowerToIr({ language: model.language, typed: typed.typed, model: bare, source }, evaluate, model.proof?.every);
-  if (lowered?.model === undefined) {
-    const all = [...found, ...(lowered?.diagnostics ?? [])];
-    return { model: undefined, expressions: [], diagnostics: all.map((each) => inQuery(each, source)) };
-  }
+  const inQueries = (all: readonly Diagnostic[]): readonly Diagnostic[] => all.map((each) => inQuery(each, source));
+  if (lowered?.model === undefined) return refusal(inQueries([...found, ...(lowered?.diagnostics ?? [])]));
   const timed = hasNow(lowered.model)
     ? requireStage(model, "time").rewrite(lowered.model, { searched: model, count: values.length })
     : { model: lowered.model, diagnostics: [] };
-  if (timed.model === undefined)
-    return { model: undefined, expressions: [], diagnostics: timed.diagnostics.map((each) => inQuery(each, source)) };
+  if (timed.model === undefined) return refusal(inQueries(timed.diagnostics));
   const { shows } = timed.model;
   const unknown: Diagnostic[] = [];
   const expressions = shows
     .slice(shows.length - values.length)
     .flatMap(({ value, parameters }) => (value ? [withSymmetricValues(value, parameters, unknown)] : []));
-  if (unknown.length > 0)
-    return { model: undefined, expressions: [], diagnostics: unknown.map((each) => inQuery(each, source)) };
+  if (unknown.length > 0) return refusal(inQueries(unknown));
   const trimNames = <T extends { readonly name: string }>(all: readonly T[]): readonly T[] =>
     all.map((each) => ({ ...each, name: each.name.trim() }));
   const [claims, constraints] = [trimNames(timed.model.claims), trimNames(timed.model.constraints)];
@@ -124,7 +117,7 @@ export function compileExpressions(
     ...model.memory.settings,
     flushed: lowered.memory?.flushed,
   });
-  const refusals = split.diagnostics.filter(isError).map((each) => inQuery(each, source));
+  const refusals = inQueries(split.diagnostics.filter(isError));
   return { model: split.model, expressions: split.model ? expressions : [], diagnostics: refusals };
 }
 
