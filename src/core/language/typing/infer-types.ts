@@ -117,7 +117,12 @@ function toTypedSpec(t: Inference): TypedSpec {
     instantiation: mapValues(t.instantiation, substituteAll),
     variantFields: mapValues(t.variantFields, (fields) => fields.map(substitute)),
     writtenType: substituteAll(t.writtenType),
-    keyUses: keyUses(t).map((use) => ({ ...use, own: substitute(use.own), given: substitute(use.given) })),
+    keyUses: keyUses(t).map(({ subject, use, own, given }) => ({
+      subject,
+      use,
+      own: substitute(own),
+      given: substitute(given),
+    })),
   };
 }
 

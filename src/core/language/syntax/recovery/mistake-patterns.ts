@@ -83,7 +83,7 @@ interface TokenPattern {
   readonly required: readonly (readonly string[])[];
 }
 
-const ANCHORS: Readonly<Record<string, Anchor>> = {
+const ANCHORS: Readonly<Record<string, PatternPart["kind"]>> = {
   "^": "statement",
   "^^": "declaration",
   "&": "inline",
