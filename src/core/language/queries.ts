@@ -25,13 +25,11 @@ export class QueryCompiler {
 
   /** A condition has to be true or false. */
   compile(text: string, kind: "value" | "condition"): CompiledQuery {
-    const key = `${kind} ${text}`;
-    return this.#compiled.getOrInsertComputed(key, () =>
-      this.#compile(text, kind === "value" ? compileQueries : compileConditions),
-    );
+    return this.#compiled.getOrInsertComputed(`${kind} ${text}`, () => this.#compile(text, kind));
   }
 
-  #compile(text: string, compile: typeof compileQueries): CompiledQuery {
+  #compile(text: string, kind: "value" | "condition"): CompiledQuery {
+    const compile = kind === "value" ? compileQueries : compileConditions;
     const model = withTree(this.#program.model);
     const { model: copy, expressions, diagnostics } = compile(model, [text], evaluateConstants, true);
     return copy === undefined ? { diagnostics } : queryOf(present(expressions[0]), programOfCopy(copy, this.#program));

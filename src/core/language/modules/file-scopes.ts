@@ -1,4 +1,4 @@
-import type { Span } from "../../base/source.js";
+import { hasOffset, type Span } from "../../base/source.js";
 import { aliasClash, importClash } from "../errors/imports.js";
 import { type NameResolver, Scope } from "../names/scope.js";
 import { type AnySymbol, declarationSpan, type HiddenVariant } from "../names/symbols.js";
@@ -86,7 +86,7 @@ function hiddenVariants(r: NameResolver, name: string, own: Part, parts: readonl
 
 /** True if a span is in the text of a file. */
 export function isIn(span: Span | undefined, spec: ast.Spec): boolean {
-  return span !== undefined && spec.span.start <= span.start && span.start <= spec.span.end;
+  return span !== undefined && hasOffset(spec.span, span.start);
 }
 
 /** Gives each use of a global name the text of its declaration. Later phases compare bounds and patterns by text. */

@@ -262,22 +262,12 @@ function isOfLength(line: ast.ModelDeclaration["expectations"][number]): boolean
 function checkBase(r: NameResolver, model: ast.ModelDeclaration, base: ast.Name): void {
   const bases = basesOf(model, r.spec.declarations);
   const names = declarationsOf(r.spec.declarations, "model").map(({ name }) => name.text);
-  if (!names.includes(base.text))
-    r.report(
-      unknownBase(
-        base,
-        names.filter((name) => name !== model.name.text),
-      ),
-    );
+  const others = names.filter((name) => name !== model.name.text);
+  if (!names.includes(base.text)) r.report(unknownBase(base, others));
   const isCycle = (bases.at(-1) ?? model).base?.text === model.name.text;
+  const cycle = [model, ...bases].map(({ name }) => name.text);
   // The first model of a cycle reports it.
-  if (isCycle && bases.every(({ span }) => span.start > model.span.start))
-    r.report(
-      modelCycle(
-        base,
-        [model, ...bases].map(({ name }) => name.text),
-      ),
-    );
+  if (isCycle && bases.every(({ span }) => span.start > model.span.start)) r.report(modelCycle(base, cycle));
 }
 
 /** A model may expect both that a claim holds and that it is proved, but not that it fails and is proved. */

@@ -48,8 +48,7 @@ function statementAt(depth: number, { statement, uses }: Occurrence): ast.Statem
 }
 
 function groupAt(depth: number, places: readonly Labelled[]): ReadonlyMap<ast.Statement, readonly Labelled[]> {
-  const groups = Map.groupBy(places, (place) => statementAt(depth, place));
-  return groups;
+  return Map.groupBy(places, (place) => statementAt(depth, place));
 }
 
 class LabelWriter {

@@ -109,15 +109,7 @@ function inferAll(t: Inference, elements: readonly ast.Expr[], what: string, exp
 export function inferFunction(t: Inference, e: ast.ExprNode<"function">, hint: Type | undefined): Type {
   const expected = expectedFunction(t, e, hint);
   const key = keyOf(inferBinders(t, e.binders, "a function"), t);
-  return expected !== undefined ? checkFunction(t, e, key, expected) : inferFunctionOfKeys(t, e, key);
-}
-
-function checkFunction(
-  t: Inference,
-  e: ast.ExprNode<"function">,
-  key: Type,
-  expected: Extract<Type, { kind: "function" }>,
-): Type {
+  if (expected === undefined) return inferFunctionOfKeys(t, e, key);
   unifyKeys(t, key, expected.key, e.binders.map(({ span }) => span).reduce(cover));
   const body = check(t, e.body, expected.value, `the values of this function are ${t.describe.text(expected.value)}`);
   const value = unbounded(t.types.prune(body));

@@ -51,11 +51,8 @@ export function checkExhaustive(t: Inference, match: MatchNode, subject: Type): 
 
 /** Returns values that no pattern matches, in the form of patterns; at most one for each constructor. */
 export function missingCases(t: Inference, patterns: readonly ast.Pattern[], type: Type): readonly string[] {
-  return findUncovered(
-    t,
-    patterns.map((pattern) => [pattern]),
-    [type],
-  ).map((row) => row.join(", "));
+  const rows = patterns.map((pattern) => [pattern]);
+  return findUncovered(t, rows, [type]).map((row) => row.join(", "));
 }
 
 /** Returns rows of values that no row of patterns matches. They differ in their first column. */
@@ -83,8 +80,7 @@ function findUncovered(t: Inference, rows: readonly Row[], types: readonly Type[
 
 /** Returns the rows that begin with a pattern of the same constructor. */
 function groupOf(pattern: ast.Pattern, groups: Map<string, Row[]>): Row[] {
-  const name = constructorName(pattern);
-  return groups.getOrInsert(name, []);
+  return groups.getOrInsert(constructorName(pattern), []);
 }
 
 /** True if some value matches `row` and none of `rows`. */
@@ -137,8 +133,7 @@ function constructorName(pattern: ast.Pattern): string {
 }
 
 function partsOfPattern(t: Inference, pattern: ast.Pattern | undefined, shape: Constructor): Row {
-  if (pattern === undefined || isWildcard(t, pattern)) return shape.parts.map(() => undefined);
-  switch (pattern.kind) {
+  switch (pattern?.kind) {
     case "variant": {
       const symbol = t.symbol(pattern.name);
       const parts = symbol?.kind === "variant" ? inFieldOrder(pattern, symbol.declaration) : [];
@@ -197,8 +192,6 @@ function variantConstructors(t: Inference, type: Extract<Type, { kind: "variants
 
 /** Returns the integers in the first column, and one that is not there. */
 function integersIn(t: Inference, rows: readonly Row[]): readonly Constructor[] {
-  const names = rows.flatMap(([first]) =>
-    first === undefined || isWildcard(t, first) ? [] : [constructorName(first)],
-  );
+  const names = rows.flatMap(([first]) => (first === undefined || isWildcard(t, first) ? [] : constructorName(first)));
   return [...[...new Set(names)].map(constant), { name: "another", parts: [], write: () => "_" }];
 }
