@@ -6,9 +6,7 @@ import type { GuestCode } from "../lower/places.js";
 import { findVariablePart } from "../names/constant-expressions.js";
 import { lineOf } from "../print/expressions.js";
 import { blocksOf } from "../syntax/visit.js";
-import { TypeDescriber } from "../typing/describe-types.js";
 import type { TypedSpec } from "../typing/typed-spec.js";
-import { Unifier } from "../typing/unify.js";
 import { declarations, type Edit, gapAt, insertion, labelFix, withFix } from "./fixes.js";
 import { findLabelPlace, isRepairedBy, type LabelPlace, prologueOf } from "./label-places.js";
 import { declareText, joinChanges, levelsAround, type Repair, RepairWriter, replaceText } from "./repairs.js";
@@ -40,7 +38,7 @@ function reasonOf({ kind, name }: Offence): string {
 /** Returns one error for each label that is needed. */
 export function notPrivate(offences: ReadonlyMap<GuestCode, Offence>, typed: TypedSpec): readonly Diagnostic[] {
   if (offences.size === 0) return [];
-  const writer = new RepairWriter(typed, new TypeDescriber(new Unifier()));
+  const writer = new RepairWriter(typed);
   return findNeededLabels([...offences.keys()], typed).map(({ code, place }) => {
     const offence = present(offences.get(code));
     const span = spanOf(code, offence);
@@ -63,7 +61,7 @@ export function describeJoinedCode(
   source: Source,
 ): readonly JoinedCode[] {
   if (claimed.size === 0) return [];
-  const writer = new RepairWriter(typed, new TypeDescriber(new Unifier()));
+  const writer = new RepairWriter(typed);
   const all = [...claimed.keys()];
   return findNeededLabels(all, typed).map(({ code, place }) => {
     const covered = [code, ...all.filter((each) => isRepairedBy(place, each))];

@@ -6,8 +6,9 @@ import type * as ast from "../syntax/ast.js";
 import { takeName } from "../syntax/fresh-names.js";
 import { branchNamesOf } from "../syntax/narration.js";
 import { blocksOf, declarationStatements, labelsIn, variantsIn } from "../syntax/visit.js";
-import type { TypeDescriber } from "../typing/describe-types.js";
+import { TypeDescriber } from "../typing/describe-types.js";
 import type { Type, TypedSpec } from "../typing/typed-spec.js";
+import { Unifier } from "../typing/unify.js";
 import type { FixBuilder } from "./fixes.js";
 import { boundText } from "./quote-expression.js";
 import { callText } from "./suggested-uses.js";
@@ -31,7 +32,7 @@ export class RepairWriter {
 
   constructor(
     readonly typed: Pick<TypedSpec, "resolved" | "variantFields" | "bindingType" | "signature" | "typeOf">,
-    readonly describe: TypeDescriber,
+    readonly describe = new TypeDescriber(new Unifier()),
   ) {
     this.resolved = typed.resolved;
     const { globals, symbolOf, processes, spec } = typed.resolved;

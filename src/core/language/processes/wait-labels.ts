@@ -9,9 +9,7 @@ import { type Body, RepairWriter, replaceText } from "../errors/repairs.js";
 import { type AnySymbol, isAssignable } from "../names/symbols.js";
 import type * as ast from "../syntax/ast.js";
 import { blocksOf } from "../syntax/visit.js";
-import { TypeDescriber } from "../typing/describe-types.js";
 import type { TypedSpec } from "../typing/typed-spec.js";
-import { Unifier } from "../typing/unify.js";
 import { findWaitPlaces, macroOf, type Occurrence, type WaitPlace } from "./late-waits.js";
 
 /* Writes the labels that part waits from the writes before them. A macro cannot have one, so it is written out. */
@@ -33,7 +31,7 @@ export function listLateWaits(model: ir.Model, typed: TypedSpec): readonly LateW
   if (suspects.length === 0) return [];
   const slots = findObserved({ ...model, constraints: [], fairness: [], done: undefined }, []);
   const observed = new Set(variables.flatMap(({ name }, slot) => (slots.has(slot) ? name.replace(/.*\./, "") : [])));
-  const names = new RepairWriter(typed, new TypeDescriber(new Unifier()));
+  const names = new RepairWriter(typed);
   const writer = new LabelWriter(names, source);
   return suspects.flatMap((body) => {
     const places = findWaitPlaces(body.body, typed.resolved, (name) => observed.has(name));
