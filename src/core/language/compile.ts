@@ -13,8 +13,7 @@ import { type Choice, type Compilation, type CompileOptions, toCompilation } fro
 import { findSwallowedInAbstracts, warningsOfText } from "./compile-warnings.js";
 import { partByItself } from "./errors/parts.js";
 import { asErrorOfProof } from "./errors/proofs.js";
-import type { TypedChoice } from "./lower/lower-to-ir.js";
-import { boundErrors, type Lowered, lowerToIr } from "./lower/lower-to-ir.js";
+import { boundErrors, type Lowered, lowerToIr, type TypedChoice } from "./lower/lower-to-ir.js";
 import { hasNow } from "./lower/time/lower.js";
 import { type Model, withDeadlockAllowed } from "./model.js";
 import { joinParts } from "./modules/load.js";

@@ -1,3 +1,4 @@
+import { present } from "../../base/present.js";
 import { isInside } from "../../base/source.js";
 import { ownLevelOf } from "../../model/analysis/levels.js";
 import type * as ir from "../../model/ir.js";
@@ -25,8 +26,7 @@ const usesByDefinition = new WeakMap<ir.Definition, Uses>();
 /** Returns the call, or the body of the definition if an argument is passed by name. */
 export function passByName(call: ir.ExprNode<"call">, context: Context): ir.Expr {
   const { definitions } = context;
-  const definition = definitions[call.definition];
-  if (definition === undefined) throw new Error("lower: a call without a definition");
+  const definition = present(definitions[call.definition]);
   const uses = usesOf(definition, definitions);
   const { body: inner, namings } = splitArguments(definition, call.arguments);
   const passed = namings.flatMap(({ pattern, value }) => {

@@ -152,13 +152,7 @@ export interface ResolvedSpec extends Control {
   readonly globals: ReadonlyMap<string, AnySymbol>;
   readonly processes: ReadonlyMap<ast.ProcessDeclaration, ProcessSymbol>;
   /** Type declarations, constants, definitions, macros and procedures, each after those that it uses. */
-  readonly order: readonly (
-    | ast.TypeDeclaration
-    | ast.ConstDeclaration
-    | ast.DefDeclaration
-    | ast.MacroDeclaration
-    | ast.ProcedureDeclaration
-  )[];
+  readonly order: readonly (ast.TypeDeclaration | ast.ConstDeclaration | Callable["declaration"])[];
   /** The specs that `refines` declarations name. Absent if reading or compiling one failed, which is reported. */
   readonly abstracts: ReadonlyMap<ast.RefinesDeclaration, ResolvedSpec>;
   /** The file table: the text of the spec, and those of the files that it imports. */

@@ -18,7 +18,7 @@ import { inferPattern, refuseComparison } from "./patterns.js";
 import { inferRecursive } from "./recursion.js";
 import { inferRefines } from "./refinement.js";
 import { inferBlock, inferTemplate } from "./statements.js";
-import { declareType, inferAnnotation, requireFiniteKeys } from "./type-annotations.js";
+import { BOUND_HINT, declareType, inferAnnotation } from "./type-annotations.js";
 import type { Signature, Type, TypeVariable } from "./typed-spec.js";
 import { BOOL, ERROR_TYPE, INT, isNumeric, setOf } from "./unify.js";
 
@@ -34,7 +34,8 @@ export function declareState(t: Inference): void {
 
 function declareChannel(t: Inference, d: ast.ChannelDeclaration): void {
   const key = d.key === undefined ? undefined : inferAnnotation(t, d.key);
-  if (d.key !== undefined && key !== undefined) requireFiniteKeys(t, d.key, key, "the key of a channel");
+  // A channel has a mailbox for each key.
+  if (d.key !== undefined && key !== undefined) requireFinite(t, d.key, key, "the key of a channel", BOUND_HINT);
   const message = inferAnnotation(t, d.message);
   const symbol = t.resolved.globals.get(d.name.text);
   if (symbol?.kind === "channel") t.channelType.set(symbol, { key, message });
@@ -63,11 +64,8 @@ export function inferDeclaration(t: Inference, d: ast.Declaration): void {
     case "macro":
     case "procedure": {
       const symbol = t.resolved.globals.get(d.name.text);
-      if (
-        (symbol?.kind === "definition" || symbol?.kind === "macro" || symbol?.kind === "procedure") &&
-        symbol.declaration === d
-      )
-        inferSignature(t, symbol);
+      const isCallable = symbol?.kind === "definition" || symbol?.kind === "macro" || symbol?.kind === "procedure";
+      if (isCallable && symbol.declaration === d) inferSignature(t, symbol);
       return;
     }
     case "action":
@@ -203,10 +201,7 @@ export function inferSignature(t: Inference, symbol: Callable): Signature | unde
   return signature;
 }
 
-export function inferParameters(
-  t: Inference,
-  d: ast.DefDeclaration | ast.MacroDeclaration | ast.ProcedureDeclaration,
-): readonly Type[] {
+export function inferParameters(t: Inference, d: Callable["declaration"]): readonly Type[] {
   return d.parameters.map((parameter) => {
     const type = parameter.type === undefined ? startingType(t, parameter) : inferAnnotation(t, parameter.type);
     const binding = t.symbol(parameter);
@@ -219,7 +214,7 @@ export function inferParameters(
   });
 }
 
-function inferBody(t: Inference, d: ast.DefDeclaration | ast.MacroDeclaration | ast.ProcedureDeclaration): Type {
+function inferBody(t: Inference, d: Callable["declaration"]): Type {
   if (d.kind !== "def") {
     const undeclared = d.kind === "macro" && hasResult(d) ? t.fresh() : ERROR_TYPE;
     const type = d.result === undefined ? undeclared : inferAnnotation(t, d.result);

@@ -65,7 +65,7 @@ function withOwnInstants(type: Type, use: ast.Node): Type {
   return mapParts(type, (part) => withOwnInstants(part, use));
 }
 
-const BOUND_HINT = "use a range, such as `0..9`, for `int`, and give a sequence a `max`";
+export const BOUND_HINT = "use a range, such as `0..9`, for `int`, and give a sequence a `max`";
 
 /** For a total function with infinitely many keys and these values. */
 function mapHint(t: Inference, value: Type): string {
@@ -73,11 +73,6 @@ function mapHint(t: Inference, value: Type): string {
     return `for a map whose keys can be missing, declare \`K -> V?\` and start with \`[]\`; or ${BOUND_HINT}`;
   const whole = t.describe.text({ ...value, of: value.of.of });
   return `this \`?\` belongs to the elements; for a map whose keys can be missing, write \`(${whole})?\``;
-}
-
-/** The key type must be finite: a channel has a mailbox for each key. */
-export function requireFiniteKeys(t: Inference, at: ast.Node, key: Type, what: string): void {
-  requireFinite(t, at, key, what, BOUND_HINT);
 }
 
 export function declareType(t: Inference, d: ast.TypeDeclaration): void {
