@@ -1,5 +1,6 @@
 import { present } from "../../../core/base/present.js";
 import type { Expr, Statement } from "../../../core/model/ir.js";
+import { BOOL, INT, setOf, WILDCARD } from "../../../core/model/terms.js";
 import type { Cell } from "../shapes/places.js";
 import { literal, type Names, NEVER, type Node, not, or, typeOf, type Writer } from "../terms/index.js";
 import { loopOver, type Table, useOf } from "./loops.js";
@@ -25,7 +26,7 @@ export function blockOf(step: Step, writer: Writer, tables: Table[], outer: Name
     switch (each.kind) {
       case "end":
         if (each.arms?.length) {
-          const condition: Expr = { kind: "literal", type: { kind: "bool" }, span, value: true };
+          const condition: Expr = { kind: "literal", type: BOOL, span, value: true };
           block.push({ kind: "if", span, condition, then: [], else: [], marks: [each.arms] });
         }
         return block.push(...assignments([...each.writes], exprs, writer));
@@ -42,20 +43,8 @@ export function blockOf(step: Step, writer: Writer, tables: Table[], outer: Name
       case "pick":
         return block.push(...loopOver(each.picked, each.rest, { writer, tables, names }, inner));
       case "repeat": {
-        const high = present(exprs[0]);
-        const set: Expr = {
-          kind: "interval",
-          type: { kind: "set", of: { kind: "int" } },
-          span,
-          low: write(literal(1)),
-          high,
-        };
-        return block.push({
-          kind: "pick",
-          span,
-          binders: [{ patterns: [{ kind: "wildcard" }], set }],
-          body: inner(each.rest),
-        });
+        const set: Expr = { kind: "interval", type: setOf(INT), span, low: write(literal(1)), high: present(exprs[0]) };
+        return block.push({ kind: "pick", span, binders: [{ patterns: [WILDCARD], set }], body: inner(each.rest) });
       }
     }
   };

@@ -3,12 +3,12 @@ import type { Span } from "../../../core/base/source.js";
 import { TOO_LARGE, Unsupported } from "../../../core/contracts/language/unsupported.js";
 import type { Type } from "../../../core/contracts/types.js";
 import type { Binding, Expr } from "../../../core/model/expressions.js";
+import { BOOL, readBinding } from "../../../core/model/terms.js";
 import { balanced } from "./conditions.js";
 import { ALWAYS, literal, type Node } from "./nodes.js";
 
 /* Writes nodes as IR. A shared node gets a `let` at the innermost node that contains all its uses. */
 
-const BOOL: Type = { kind: "bool" };
 /** Further names are kept in memory. V8 needs 16 bytes for each local in each block: 600 MB for 1,400 names. */
 const MAX_LOCAL_NAMES = 100;
 
@@ -77,7 +77,7 @@ export class Writer {
   #write(node: Node, names: Names): Expr {
     if (++this.size > this.maxSize) throw new Unsupported(TOO_LARGE, undefined);
     const binding = names.get(node);
-    if (binding !== undefined) return { kind: "binding", type: binding.type, span: this.span, binding };
+    if (binding !== undefined) return readBinding(binding, this.span);
     const owner = this.#owners.get(node);
     if (owner === undefined || owner.shared.length === 0) return this.#operation(node, names);
     const lets = this.#lets(owner, names);
