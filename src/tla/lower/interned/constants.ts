@@ -55,10 +55,10 @@ import {
   repeatWhile,
   routine,
   SKIP,
-  shiftLeft,
   store,
   type Word,
   when,
+  wordAt,
 } from "./runtime/words.js";
 
 /*
@@ -73,12 +73,11 @@ export function resolved(word: Word): Word {
 }
 
 const loadRecords = routine((record: Local, end: Local) => {
-  const wordAt = (at: Word): Word => plus(record, shiftLeft(at, 2));
-  const pushWords = count(0, load(record, 4), (at) => push(resolved(load(wordAt(at), 8))));
+  const pushWords = count(0, load(record, 4), (at) => push(resolved(load(wordAt(record, at), 8))));
   return repeatWhile(
     lessUnsigned(record, end),
     named(top.value, (base) => inTurn(pushWords, store(record, finish(base)))),
-    assign(record, wordAt(plus(load(record, 4), 2))),
+    assign(record, wordAt(record, plus(load(record, 4), 2))),
   );
 }, 0);
 
