@@ -1,7 +1,6 @@
 import { present } from "../../core/base/present.js";
 import { originCells } from "../../core/contracts/branch-origin.js";
 import type { EmitTarget } from "../../speed/abi/abi.js";
-import { FunctionContext } from "../../speed/compiler/context/function-context.js";
 import { ModuleContext } from "../../speed/compiler/context/module-context.js";
 import { writeAlternative } from "../../speed/compiler/steps/branches.js";
 import { evaluateEnabled } from "../../speed/compiler/steps/enabled.js";
@@ -32,9 +31,8 @@ export function contextOf(
 /** `expand(state)` emits the branches of all instances, each with its transition. */
 export function writeExpand(lowered: LoweredCode, context: ModuleContext, hooks: ExpandHooks = {}): Callee {
   const { profiling } = context;
-  const defined = context.function(["i32"], []);
-  const { code } = defined;
-  unpackSource(code.parameters[0], new FunctionContext(context, code, undefined));
+  const { defined, code, f } = context.beginFunction(["i32"], []);
+  unpackSource(code.parameters[0], f);
   profiling?.beginState(code);
   write({ code, context }, lowered.beforeInstances?.(context) ?? SKIP);
   for (const group of groupsOf(lowered.sizes, profiling ? 0 : NODES_PER_FUNCTION)) {
@@ -50,8 +48,7 @@ export function writeExpand(lowered: LoweredCode, context: ModuleContext, hooks:
 
 /** `expand(state, instance)` emits the branches of one instance, or of all if it is negative, with their origins. */
 export function writeExpandInstance(lowered: LoweredCode, context: ModuleContext, hooks: ExpandHooks): Callee {
-  const defined = context.function(["i32", "i32"], []);
-  const { code } = defined;
+  const { defined, code, f } = context.beginFunction(["i32", "i32"], []);
   const [state, wanted] = code.parameters;
   const { instances } = lowered.machine;
   const callees = instances.map((_, at) => writeInstances([at], lowered, context, { ...hooks, hasOrigins: true }));
@@ -69,7 +66,7 @@ export function writeExpandInstance(lowered: LoweredCode, context: ModuleContext
       );
     } else if (to > from) run(from);
   };
-  unpackSource(state, new FunctionContext(context, code, undefined));
+  unpackSource(state, f);
   code.get(wanted).i32(0).op("i32.ge_s");
   code.if("none", () => {
     select(0, instances.length);
@@ -100,8 +97,7 @@ function writeInstances(
   context: ModuleContext,
   { beforeEmit, arms, hasOrigins }: ExpandHooks,
 ): Callee {
-  const defined = context.function([], ["i32"]);
-  const f = new FunctionContext(context, defined.code, undefined);
+  const { defined, f } = context.beginFunction([], ["i32"]);
   f.frame = f.frames.at(0);
   for (const instance of instances) {
     const { transition, origin } = present(machine.instances[instance]);

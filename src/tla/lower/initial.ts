@@ -2,7 +2,6 @@ import { present } from "../../core/base/present.js";
 import { Unsupported } from "../../core/contracts/language/unsupported.js";
 import type { StateStorage } from "../../speed/abi/abi.js";
 import type { Nodes } from "../../speed/abi/stored-layout.js";
-import { FunctionContext } from "../../speed/compiler/context/function-context.js";
 import type { ModuleContext } from "../../speed/compiler/context/module-context.js";
 import { storageOf, unpack } from "../../speed/compiler/layout/decode-states.js";
 import { pushPacked } from "../../speed/compiler/steps/pack-states.js";
@@ -78,9 +77,7 @@ export function writeInitial(
   prepare?: Callee,
 ): Callee {
   const { words } = context.layout;
-  const defined = context.function([], []);
-  const { code } = defined;
-  const f = new FunctionContext(context, code, undefined);
+  const { defined, code, f } = context.beginFunction([], []);
   f.frame = f.frames.at(0);
   const [start, row] = [context.storeWords(table), code.local("i32")];
   f.forEachIndex(table.length / words, (at) => {

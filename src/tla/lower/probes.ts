@@ -1,7 +1,6 @@
 import { masksOf } from "../../core/contracts/arms.js";
 import type { Expr } from "../../core/model/ir.js";
 import { TRUE } from "../../speed/abi/abi.js";
-import { FunctionContext } from "../../speed/compiler/context/function-context.js";
 import { type EvaluationContext, type PredicateContext, writeTruth } from "../../speed/compiler/invariants.js";
 import type { Callee, Code } from "../../speed/wasm/function-builder.js";
 
@@ -42,12 +41,11 @@ export function withStepProbes(
 ): Callee | undefined {
   if (checkStep === undefined || probes.length === 0) return checkStep;
   const next = context.allocate(context.frames.bytes);
-  const defined = context.function(["i32"], []);
-  const { code } = defined;
+  const { defined, code, f } = context.beginFunction(["i32"], []);
   const [successor] = code.parameters;
   code.get(successor).call(checkStep);
   writeUntilMet(probes, code, arms, () => {
-    new FunctionContext(context, code, undefined).copyState(successor, next);
+    f.copyState(successor, next);
     writeProbes(probes, code, { context, frame: context.frames.at(0), next, counting: undefined }, arms);
   });
   return defined;

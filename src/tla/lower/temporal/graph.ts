@@ -4,7 +4,6 @@ import { mix } from "../../../core/contracts/draws.js";
 import type { Atom } from "../../../core/contracts/spec-parts.js";
 import type { Expr } from "../../../core/model/ir.js";
 import type { CompiledStatePredicates, EmitTarget, EmittedStatePredicates } from "../../../speed/abi/abi.js";
-import { FunctionContext } from "../../../speed/compiler/context/function-context.js";
 import type { ModuleContext } from "../../../speed/compiler/context/module-context.js";
 import { writeTruth } from "../../../speed/compiler/invariants.js";
 import { writeStateTruth } from "../../../speed/compiler/predicates.js";
@@ -69,11 +68,11 @@ export function writeForHangs(lowered: LoweredCode, ofStates: readonly Atom[], c
   const evaluation = { context, frame: context.frames.at(0), next, counting: undefined };
   const tests = new Map<Expr, Callee>();
   const writeHash = (own: readonly number[]): Callee => {
-    const defined = context.function(["i32"], []);
-    const [{ code }, origin] = [defined, present(context.host.origin)];
+    const { defined, code, f } = context.beginFunction(["i32"], []);
+    const origin = present(context.host.origin);
     code.i32(origin).memory("i32.load", originCells.transfer).op("i32.eqz");
     code.if("none", () => code.op("return"));
-    new FunctionContext(context, code, undefined).copyState(code.parameters[0], next);
+    f.copyState(code.parameters[0], next);
     code.i32(origin).i32(1);
     for (const at of own) {
       code.i32(mix(at, 1) << 1);
