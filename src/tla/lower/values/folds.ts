@@ -107,11 +107,8 @@ const insertionSort: Fold = (run, [precedes], s) => {
 
 export const FOLDS: Readonly<Record<string, Fold>> = {
   "Sequences!SelectSeq": (run, [test], s) => {
-    const items = guardedItems(itemsOf(run, s));
-    return compacted(
-      run,
-      items.map(({ guard, value }) => ({ guard: run.andThen(guard, () => truthOf(run, test(value))), value })),
-    );
+    const selected = run.filter(guardedItems(itemsOf(run, s)), (item) => truthOf(run, test(item)));
+    return compacted(run, selected);
   },
   "SequencesExt!SelectInSubSeq": selectIndex(false),
   "SequencesExt!SelectLastInSubSeq": selectIndex(true),

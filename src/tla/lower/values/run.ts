@@ -101,6 +101,11 @@ export class Run {
     return cases.map(({ guard, value }) => ({ guard, value: this.under(guard, () => convert(value)) }));
   }
 
+  /** Restricts each case to where it passes a test. */
+  filter<T>(cases: readonly Guarded<T>[], test: (value: T) => Node): Guarded<T>[] {
+    return cases.map(({ guard, value }) => ({ guard: this.andThen(guard, () => test(value)), value }));
+  }
+
   /** A conjunction that stops at its first false part. */
   inTurn<T>(items: Iterable<T>, test: (item: T) => Node): Node {
     const parts: Attempt<Node>[] = [];

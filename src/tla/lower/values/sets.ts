@@ -9,7 +9,7 @@ import { mayClash } from "./equality.js";
 import { areFew, membersFrom, setFrom, wideListOf } from "./items.js";
 import { mergeTruth } from "./merge.js";
 import type { Run } from "./run.js";
-import { type List, type Members, type Single, type Symbolic, set } from "./symbolic.js";
+import { guardedOf, type List, type Members, type Single, type Symbolic, set } from "./symbolic.js";
 
 /*
  * Operators that make sets. Whether the evaluator builds a result, and in which order it tests the operands, can depend
@@ -40,21 +40,12 @@ function haveClash(run: Run, lists: readonly List[]): boolean {
 }
 
 export function filterItems(run: Run, items: List, test: (item: Symbolic) => Node): Single {
-  return setFrom(
-    run,
-    items.map(({ guard, value }) => ({ guard: run.andThen(guard, () => test(value)), value })),
-  );
+  return setFrom(run, run.filter(items, test));
 }
 
 export function filter(run: Run, members: Members, test: (element: Single) => Node): Single {
-  const kept = new Map<Value, Node>();
-  members.forEach((guard, element) => {
-    kept.set(
-      element,
-      run.andThen(guard, () => test(run.constant(element))),
-    );
-  });
-  return set(run, kept);
+  const kept = run.filter(guardedOf(members), (element) => test(run.constant(element)));
+  return set(run, new Map(kept.map(({ guard, value }) => [value, guard])));
 }
 
 export function isInterval({ heap }: Run, value: Symbolic): boolean {
