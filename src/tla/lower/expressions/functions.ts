@@ -5,7 +5,7 @@ import { isRecursiveCall, resolve } from "../../evaluate/unfold.js";
 import { elementsOf, fromString, tupleDomain, UNSET, type Value } from "../../values/index.js";
 import { ALWAYS, type Guarded, not } from "../terms/index.js";
 import { storable } from "../values/access.js";
-import { casesOf, oneOf } from "../values/cases.js";
+import { byCases, casesOf } from "../values/cases.js";
 import { contains } from "../values/described.js";
 import { apply, except } from "../values/functions.js";
 import { NOTHING, optionsOf, type Symbolic, table } from "../values/symbolic.js";
@@ -87,12 +87,7 @@ function applied(term: Term, keys: readonly Symbolic[], frame: Frame): Symbolic 
     return frame.kept(formula, [key, ...others], isRecursive ? limited : evaluate);
   };
   const isSplit = hasFewCases(first) && (isRecursive || context.run.analysis.isFixed(formula));
-  return isSplit
-    ? oneOf(
-        run,
-        run.map(casesOf(run, first), (key) => at(run.constant(key))),
-      )
-    : at(first);
+  return isSplit ? byCases(run, casesOf(run, first), (key) => at(run.constant(key))) : at(first);
 }
 
 function hasFewCases(key: Symbolic): boolean {

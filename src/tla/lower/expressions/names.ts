@@ -7,7 +7,7 @@ import { LOOPS } from "../../evaluate/summary.js";
 import { definitionOf, homeOf, isRecursiveCall, unfold } from "../../evaluate/unfold.js";
 import { ALWAYS, and, type Guarded, NEVER, not } from "../terms/index.js";
 import { forced, isLazy } from "../values/access.js";
-import { oneOf } from "../values/cases.js";
+import { byCases, oneOf } from "../values/cases.js";
 import { alternatives, isInterval } from "../values/sets.js";
 import type { Symbolic } from "../values/symbolic.js";
 import type { Frame } from "./frame.js";
@@ -72,8 +72,5 @@ export function conditional(
   );
   if (cases.length === 1 || !cases.some(({ value }) => isLazy(run, value))) return oneOf(run, cases);
   if (cases.every(({ value }) => value.kind === "set")) return alternatives(run, cases);
-  return oneOf(
-    run,
-    run.map(cases, (value) => (isInterval(run, value) ? forced(run, value) : value)),
-  );
+  return byCases(run, cases, (value) => (isInterval(run, value) ? forced(run, value) : value));
 }

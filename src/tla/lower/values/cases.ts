@@ -143,6 +143,11 @@ export function oneOf(run: Run, cases: readonly Guarded<Symbolic>[]): Symbolic {
   return result;
 }
 
+/** Evaluates each case under its guard, and chooses among the results. */
+export function byCases<T>(run: Run, cases: readonly Guarded<T>[], evaluate: (value: T) => Symbolic): Symbolic {
+  return oneOf(run, run.map(cases, evaluate));
+}
+
 /** Returns the first value whose guard holds. The result means nothing where none does. */
 export function earliest(run: Run, given: readonly Guarded<Single>[]): Symbolic {
   const cases = possible(given);
@@ -158,14 +163,8 @@ export function earliest(run: Run, given: readonly Guarded<Single>[]): Symbolic 
 
 /** Applies code of the evaluator to all cases of some values. */
 export function tabulated(run: Run, operands: readonly Symbolic[], compute: (...values: Value[]) => Value): Symbolic {
-  const rows = combinations(
-    run,
-    operands.map((operand) => casesOf(run, operand)),
-  );
-  return oneOf(
-    run,
-    run.map(rows, (values) => run.computed(() => compute(...values))),
-  );
+  const lists = operands.map((operand) => casesOf(run, operand));
+  return byCases(run, combinations(run, lists), (values) => run.computed(() => compute(...values)));
 }
 
 /** Tests each option of a value. */
