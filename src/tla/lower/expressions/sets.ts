@@ -11,7 +11,7 @@ import { contentsOf, elementsIn, isListable, listOf, membersOf, only } from "../
 import { contains, functions, isSubset, subsets } from "../values/described.js";
 import { areAll, passAll, wideListOf } from "../values/items.js";
 import { difference, filter, filterItems, intersection, union } from "../values/sets.js";
-import type { Members, Symbolic } from "../values/symbolic.js";
+import { type Members, type Symbolic, unguarded } from "../values/symbolic.js";
 import { bind, mayBePermuted, rangeOf, scopesOf } from "./binders.js";
 import type { Frame } from "./frame.js";
 import { entriesOf } from "./functions.js";
@@ -95,13 +95,7 @@ export function bigUnion(operand: Term, frame: Frame): Symbolic {
   }
   const parts = listed(operand, frame, (item) => frame.lazy(item));
   if (parts.some(({ guard }) => guard !== ALWAYS)) return union(run, parts);
-  return (
-    folded(
-      parts.map(({ value }) => value),
-      frame,
-      (...sets) => unionOf(run.heap, sets),
-    ) ?? union(run, parts)
-  );
+  return folded(unguarded(parts), frame, (...sets) => unionOf(run.heap, sets)) ?? union(run, parts);
 }
 
 function byParts(given: Term, frame: Frame, isNamed: boolean): Member | undefined {

@@ -29,6 +29,7 @@ import {
   set,
   sorted,
   table,
+  unguarded,
 } from "./symbolic.js";
 
 /* Chooses among values. The guards of the cases exclude each other, and the result means nothing where none holds. */
@@ -69,10 +70,7 @@ export function merge(run: Run, given: readonly Guarded<Symbolic>[]): Symbolic {
   if (cases.some(({ value }) => isLazy(run, value))) throw new Unsupported("a choice among infinite values", undefined);
   if (cases.every(({ value }) => optionsOf(value).every((option) => option.value.kind === "boolean")))
     return boolean(run, mergeTruth(run.map(cases, (value) => truthOf(run, value))));
-  const tags = new Tags(
-    run,
-    cases.map(({ value }) => value),
-  );
+  const tags = new Tags(run, unguarded(cases));
   const tag = select(cases.map(({ guard, value }) => ({ guard, value: tags.of(value) })));
   const options = Array.from(tags.codes, ([key, code]): Guarded<Single> => {
     const guard = equals(tag, literal(code));
@@ -140,10 +138,7 @@ function partsOf(cases: readonly Guarded<Symbolic>[], kind: Compound): Guarded<S
 function mergeSets(run: Run, cases: readonly Guarded<Single>[]): Single {
   const sets = run.map(cases, (value) => membersOf(run, value));
   const members = new Map<Value, Node>();
-  for (const key of keysOfAll(
-    run,
-    sets.map(({ value }) => value),
-  ))
+  for (const key of keysOfAll(run, unguarded(sets)))
     members.set(key, mergeTruth(sets.map(({ guard, value }) => ({ guard, value: value.get(key) ?? NEVER }))));
   return set(run, members);
 }
@@ -153,10 +148,8 @@ function mergeFunctions(run: Run, cases: readonly Guarded<Single>[]): Single {
   const lengths = tables.flatMap(({ guard, value }) => (value.length ? [{ guard, value: value.length }] : []));
   const length = lengths.length === tables.length ? select(lengths) : undefined;
   const entries = new Map<Value, Guarded<Symbolic>>();
-  for (const key of keysOfAll(
-    run,
-    tables.map(({ value }) => value.entries),
-  )) {
+  const ofCases = tables.map(({ value }) => value.entries);
+  for (const key of keysOfAll(run, ofCases)) {
     const guards = tables.map(({ guard, value }) => ({ guard, value: value.entries.get(key)?.guard ?? NEVER }));
     const values = tables.map(({ guard, value }) => ({ guard, value: value.entries.get(key)?.value ?? NOTHING }));
     const guard = length === undefined ? mergeTruth(guards) : atMost(literal(entries.size + 1), length);

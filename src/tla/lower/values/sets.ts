@@ -9,7 +9,7 @@ import { mayClash } from "./equality.js";
 import { areFew, membersFrom, setFrom, wideListOf } from "./items.js";
 import { mergeTruth } from "./merge.js";
 import type { Run } from "./run.js";
-import { guardedOf, type List, type Members, type Single, type Symbolic, set } from "./symbolic.js";
+import { guardedOf, type List, type Members, type Single, type Symbolic, set, unguarded } from "./symbolic.js";
 
 /*
  * Operators that make sets. Whether the evaluator builds a result, and in which order it tests the operands, can depend
@@ -70,12 +70,7 @@ function requireListable(run: Run, value: Symbolic): void {
 
 function unite(run: Run, sets: readonly Guarded<Symbolic>[], listMembers: typeof membersOf): Single {
   const parts = run.map(sets, (part) => listMembers(run, part));
-  const guards = new Map(
-    keysOfAll(
-      run,
-      parts.map(({ value }) => value),
-    ).map((key): [Value, Node[]] => [key, []]),
-  );
+  const guards = new Map(keysOfAll(run, unguarded(parts)).map((key): [Value, Node[]] => [key, []]));
   for (const { guard, value } of parts) {
     value.forEach((isThere, element) => {
       run.graph.tick();

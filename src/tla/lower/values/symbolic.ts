@@ -136,6 +136,10 @@ export function sequence(run: Run, items: readonly Symbolic[], length = literal(
   return table(run, new Map(items.map(entry)), length);
 }
 
+export function unguarded<T>(cases: readonly Guarded<T>[]): T[] {
+  return cases.map(({ value }) => value);
+}
+
 export function guardedOf<T>(members: ReadonlyMap<T, Node>): Guarded<T>[] {
   const cases: Guarded<T>[] = [];
   members.forEach((guard, value) => {
