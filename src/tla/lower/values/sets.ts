@@ -106,22 +106,13 @@ export function union(run: Run, parts: readonly Guarded<Symbolic>[]): Single {
 
 /** Chooses among sets, of which some are not built. */
 export function alternatives(run: Run, cases: readonly Guarded<Symbolic>[]): Single {
-  if (cases.every(({ value }) => isListable(run, value))) return union(run, cases);
+  const finite = cases.filter(({ value }) => isListable(run, value));
+  if (finite.length === cases.length) return union(run, cases);
+  const force = (value: Symbolic): Symbolic => forced(run, value);
   // The evaluator may build the finite ones.
-  run.map(cases, (value) => forced(run, value));
+  run.map(cases, force);
   const has = (element: Single): Node => mergeTruth(run.map(cases, (value) => contains(run, value, element)));
-  const built = () =>
-    membersOf(
-      run,
-      union(
-        run,
-        run.map(
-          cases.filter(({ value }) => isListable(run, value)),
-          (value) => forced(run, value),
-        ),
-      ),
-    );
-  return described({ has, list: undefined, built });
+  return described({ has, list: undefined, built: () => membersOf(run, union(run, run.map(finite, force))) });
 }
 
 /** Returns the elements of a set that pass a test. */
