@@ -9,7 +9,7 @@ import {
 } from "../../values/index.js";
 import { operand } from "../../values/lazy-sets.js";
 import * as Tag from "../../values/nodes.js";
-import { ALWAYS, and, atMost, type Guarded, literal, NEVER, type Node, not, some } from "../terms/index.js";
+import { ALWAYS, and, atMost, literal, NEVER, type Node, not, some } from "../terms/index.js";
 import {
   computedTruth,
   functionOf,
@@ -30,7 +30,15 @@ import { clash, clashOfSets, equal, sameDomain } from "./equality.js";
 import { isAmong } from "./functions.js";
 import { areAll, wideListOf } from "./items.js";
 import type { Run } from "./run.js";
-import { type Described, guardedOf, type Members, type Single, type Symbolic, sorted, type Table } from "./symbolic.js";
+import {
+  type Described,
+  guardedOf,
+  type Members,
+  type Single,
+  type Symbolic,
+  sortedMembers,
+  type Table,
+} from "./symbolic.js";
 
 /* Membership, and the sets that are given by a description. It follows values/set-operations.ts. */
 
@@ -120,20 +128,13 @@ export function described(parts: Omit<Described, "form" | "kind">): Described {
   return { form: "described", kind: "set", ...parts };
 }
 
-function membersFrom(run: Run, cases: readonly Guarded<Value>[]): Members {
-  return sorted(
-    run,
-    cases.flatMap(({ guard, value }) => (guard === NEVER ? [] : [[value, guard] as const])),
-  );
-}
-
 /** `low..high` */
 export function interval(run: Run, low: Node, high: Node): Described {
   const isInside = (number: Node): Node => and(atMost(low, number), atMost(number, high));
   const member = (number: number) => ({ guard: isInside(literal(number)), value: fromInteger(run.heap, number) });
   return described({
     has: ofKind(run, "integer", (element) => isInside(numberOf(run, element))),
-    list: () => membersFrom(run, numbers(low.low, high.high).map(member)),
+    list: () => sortedMembers(run, numbers(low.low, high.high).map(member)),
     isInterval: true,
   });
 }
@@ -141,19 +142,15 @@ export function interval(run: Run, low: Node, high: Node): Described {
 /** `SUBSET base` */
 export function subsets(run: Run, base: Symbolic): Described {
   only(run, base, "set");
-  const list = () =>
-    membersFrom(
-      run,
-      subsetCases(run, guardedOf(membersOf(run, base)), () => ALWAYS),
-    );
+  const cases = () => subsetCases(run, guardedOf(membersOf(run, base)), () => ALWAYS);
   return described({
     has: ofKind(run, "set", (element) => isSubset(run, element, base)),
-    list: isListable(run, base) ? list : undefined,
+    list: isListable(run, base) ? () => sortedMembers(run, cases()) : undefined,
   });
 }
 
 function emptyTuple(run: Run, guard: Node): Members {
-  return membersFrom(run, [{ guard, value: tupleOf(run.heap, []) }]);
+  return sortedMembers(run, [{ guard, value: tupleOf(run.heap, []) }]);
 }
 
 /** `Seq(base)` */
@@ -177,14 +174,10 @@ export function functions(run: Run, ranges: Table["entries"]): Described {
     };
     return run.andThen(sameDomain(f, wanted), () => run.every(guardedOf(keysOf(wanted)), isInRange));
   };
-  const list = () =>
-    membersFrom(
-      run,
-      functionsFrom(run, ranges, (range) => guardedOf(membersOf(run, range))),
-    );
+  const cases = () => functionsFrom(run, ranges, (range) => guardedOf(membersOf(run, range)));
   return described({
     has: ofKind(run, "function", test),
-    list: sets.every(({ value }) => isListable(run, value)) ? list : undefined,
+    list: sets.every(({ value }) => isListable(run, value)) ? () => sortedMembers(run, cases()) : undefined,
     built: () => emptyTuple(run, not(some(sets.map(({ guard }) => guard)))),
   });
 }

@@ -21,7 +21,7 @@ import { casesOf, countCases } from "./cases.js";
 import { isListed, same } from "./equality.js";
 import { merge } from "./merge.js";
 import type { Run } from "./run.js";
-import { type List, type Members, type Single, type Symbolic, set, sorted } from "./symbolic.js";
+import { type List, type Members, type Single, type Symbolic, set, sortedMembers } from "./symbolic.js";
 
 /*
  * A set like `{log[i] : i \in DOMAIN log}` is made of few values, its items, and has many possible elements. Operators
@@ -52,11 +52,7 @@ export function membersFrom(run: Run, items: List): Map<Value, Node> {
   const cases = grouped(items).flatMap(({ guard, value }) =>
     casesOf(run, value).map((each) => ({ guard: and(assuming(each.guard, guard), each.guard), value: each.value })),
   );
-  const possible = grouped(cases).filter(({ guard }) => guard !== NEVER);
-  return sorted(
-    run,
-    possible.map(({ guard, value }) => [value, guard]),
-  );
+  return sortedMembers(run, grouped(cases));
 }
 
 /** Like `membersOf`. An item with far more cases than the keys is compared with these, and fails if it is none. */

@@ -108,6 +108,12 @@ export function sorted<T>({ heap }: Run, map: Iterable<readonly [Value, T]>): Ma
   return new Map([...map].sort((a, b) => compare(heap, a[0], b[0])));
 }
 
+/** Returns the possible ones of distinct constants. */
+export function sortedMembers(run: Run, cases: readonly Guarded<Value>[]): Map<Value, Node> {
+  const pairs = cases.flatMap(({ guard, value }) => (guard === NEVER ? [] : [[value, guard] as const]));
+  return sorted(run, pairs);
+}
+
 /** @param members sorted. The set takes the map over. */
 export function set(run: Run, members: Map<Value, Node>): Single {
   let isConstant = true;
