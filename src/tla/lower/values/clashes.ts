@@ -9,7 +9,7 @@ import {
   valuesOf,
 } from "../../values/index.js";
 import { and, type Graph, type Guarded, type Node, some } from "../terms/index.js";
-import type { Members } from "./symbolic.js";
+import { guardedOf, type Members } from "./symbolic.js";
 
 /** Constants that differ only in atoms of the same kind, or in the sizes of sets. */
 interface Sort {
@@ -58,11 +58,8 @@ export class Clashes {
   }
 
   #groupsOf(members: Members): Map<Sort, Guarded<Value>[]> {
-    return this.#groups.getOrInsertComputed(members, () => {
-      const groups = new Map<Sort, Guarded<Value>[]>();
-      for (const [value, guard] of members) groups.getOrInsert(this.#sortOf(value), []).push({ guard, value });
-      return groups;
-    });
+    const sortOf = ({ value }: Guarded<Value>): Sort => this.#sortOf(value);
+    return this.#groups.getOrInsertComputed(members, () => Map.groupBy(guardedOf(members), sortOf));
   }
 
   #sortOf(example: Value): Sort {
