@@ -4,7 +4,7 @@ import { withAllBranches } from "../../evaluate/choices.js";
 import { fieldsOf } from "../../evaluate/functions.js";
 import { part, type Term, type TermOf } from "../../evaluate/index.js";
 import { unbuiltFormulaOf } from "../../evaluate/membership/hidden-errors.js";
-import { tupleDomain } from "../../values/index.js";
+import { tupleDomain, type Value } from "../../values/index.js";
 import { iff, type Node, not } from "../terms/index.js";
 import { storable } from "../values/access.js";
 import { equal } from "../values/equality.js";
@@ -47,18 +47,10 @@ export function computed(term: Term, frame: Frame): Symbolic {
         listed(term as TermOf<"set"> | TermOf<"image">, frame, (item) => frame.value(item)),
       );
     case "product":
-      return product(
-        tupleDomain(run.heap, expr.items.length),
-        expr.items.map((item) => frame.lazy(part(term, item))),
-        frame,
-      );
+      return productOf(tupleDomain(run.heap, expr.items.length), expr.items, term, frame);
     case "recordSet": {
       const { names, values } = fieldsOf(expr.fields, run.heap);
-      return product(
-        names,
-        values.map((item) => frame.lazy(part(term, item))),
-        frame,
-      );
+      return productOf(names, values, term, frame);
     }
     case "function":
       return functionValue({ expr, scope }, frame);
@@ -78,6 +70,11 @@ export function computed(term: Term, frame: Frame): Symbolic {
       return truth === undefined ? run.failed() : boolean(run, truth);
     }
   }
+}
+
+function productOf(keys: Value, factors: readonly Expr[], term: Term, frame: Frame): Symbolic {
+  const sets = factors.map((factor) => frame.lazy(part(term, factor)));
+  return product(keys, sets, frame);
 }
 
 /** Undefined for what has no value, like a temporal formula. */
