@@ -1,7 +1,8 @@
 import { OutOfWork, withinUnits } from "../../../core/base/meter.js";
 import { unlessThrown } from "../../../core/base/unless-thrown.js";
 import { resultOrFault } from "../../../core/contracts/transition-system.js";
-import type { Declaration, Expr, Parameter } from "../../core.js";
+import { buildersAt } from "../../builders.js";
+import type { Declaration } from "../../core.js";
 import { type Evaluator, is, part, type Term, variableOf } from "../../evaluate/index.js";
 import { type Heap, isStorable, type Value } from "../../values/index.js";
 import { ANY_KEY, type Key } from "./parts.js";
@@ -40,15 +41,11 @@ export function cheapValueOf(term: Term, evaluator: Evaluator): Value | undefine
 
 /** Returns the term `whole[key]`, whose operands may have different scopes. */
 export function entryOf(whole: Term, key: Term): Term {
-  const { span } = whole.expr;
-  const [f, k]: [Parameter, Parameter] = [
-    { kind: "parameter", name: "f", arity: 0, span },
-    { kind: "parameter", name: "k", arity: 0, span },
-  ];
-  const use = (target: Parameter): Expr => ({ kind: "call", target, args: [], span });
+  const { parameter, use, entry } = buildersAt(whole.expr.span);
+  const [f, k] = [parameter("f"), parameter("k")];
   const scope = whole.scope.with([
     [f, { kind: "term", term: whole }],
     [k, { kind: "term", term: key }],
   ]);
-  return { expr: { kind: "apply", function: use(f), key: use(k), span }, scope };
+  return { expr: entry(use(f), use(k)), scope };
 }
