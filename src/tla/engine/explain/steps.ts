@@ -107,9 +107,7 @@ export class StepDescriber {
       return true;
     };
     evaluator.wideSets.beginEnumeration();
-    load(this.#machine, state);
-    this.#machine.effects.beginState();
-    const walk = new Walk(evaluator, false, { ...this.#intoStatements, blocked }, MAX_BLOCKED_VISITS);
+    const walk = this.#walkFrom(state, { ...this.#intoStatements, blocked }, MAX_BLOCKED_VISITS);
     let isComplete = true;
     for (const [index, action] of instances.entries()) {
       waiting = this.processes.waitingAt(index, state);
@@ -132,9 +130,7 @@ export class StepDescriber {
       this.#addWait(waits, about, trail, guard, emptySet);
       return true;
     };
-    load(this.#machine, state);
-    this.#machine.effects.beginState();
-    const walk = new Walk(evaluator, false, { ...this.#intoStatements, blocked }, MAX_BLOCKED_VISITS);
+    const walk = this.#walkFrom(state, { ...this.#intoStatements, blocked }, MAX_BLOCKED_VISITS);
     for (const [index, action] of instances.entries()) {
       if (only?.includes(action) === false) continue;
       process = this.processes.waitingAt(index, state);
@@ -153,10 +149,8 @@ export class StepDescriber {
     const { evaluator, instances, effects } = this.#machine;
     const instance = endingsOf(this.#machine, state, branch + 1)[branch]?.instance;
     if (instance === undefined) return fault;
-    load(this.#machine, state);
-    effects.beginState();
+    const walk = this.#walkFrom(state, this.#intoStatements);
     const { volatileReads } = effects;
-    const walk = new Walk(evaluator, false, this.#intoStatements);
     const trail = walk.run([this.#nodeOf(instance)], present(instances[instance])) ? undefined : walk.latest;
     const explained = trail && effects.volatileReads === volatileReads ? explainFault(evaluator, fault, trail) : fault;
     if (this.processes.places[instance] === undefined) return explained;
@@ -183,9 +177,15 @@ export class StepDescriber {
     return waits.list();
   }
 
+  #walkFrom(state: State, visitor: WalkVisitor, maxVisits?: number): Walk {
+    load(this.#machine, state);
+    this.#machine.effects.beginState();
+    return new Walk(this.#machine.evaluator, false, visitor, maxVisits);
+  }
+
   /** Describes branches of one instance. Each gets the choices of a walk that ends in the same successor. */
   #stepsOf(state: State, instance: number, endings: readonly Ending[]): readonly ExecutedBranch<State>[] {
-    const { evaluator, instances, next, effects } = this.#machine;
+    const { evaluator, instances, next } = this.#machine;
     const action = present(instances[instance]);
     const found = new Map(endings.map((each): [string, Trail[]] => [each.next?.values.join() ?? "fault", []]));
     const wanted = endings.at(-1)?.fault === undefined ? endings.length : Number.POSITIVE_INFINITY;
@@ -194,9 +194,7 @@ export class StepDescriber {
       if (found.get(next.join())?.push(trail) !== undefined) count += 1;
       return count < wanted || [...found.values()].some(({ length }) => length === 0);
     };
-    load(this.#machine, state);
-    effects.beginState();
-    const walk = new Walk(evaluator, false, { end });
+    const walk = this.#walkFrom(state, { end });
     if (!walk.run([this.#nodeOf(instance)], action) && walk.latest) found.get("fault")?.push(walk.latest);
     // After an error, these are the values that the branch has assigned.
     const partial = next.slice();
