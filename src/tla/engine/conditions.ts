@@ -49,17 +49,8 @@ export function checkPostconditions(
     const trace = { language: "tla", states: [], variables: [] } as const;
     return { fault, ...faultPlace({ kind: "postcondition", name }), step: undefined, trace };
   };
-  const missed = neverTrue(machine).map(({ name, expr: { span } }) =>
-    failure(
-      {
-        kind: "assert",
-        message: `\`${name}\` is listed under \`_POSSIBLE\`, but is never true`,
-        span,
-        parts: [],
-        isUnmet: true,
-      },
-      name,
-    ),
+  const missed = neverTrue(machine).map(({ name, expr }) =>
+    failure(unmet(`\`${name}\` is listed under \`_POSSIBLE\`, but is never true`, expr.span, []), name),
   );
   if (postconditions.length === 0) return { faults: missed };
   let initialBranches = 0;
@@ -86,7 +77,11 @@ function refute(
   if (truth !== false) return { fault: truth, isFalse: false };
   const parts = partsOf(explainConjuncts(evaluator, [{ term, bindings: [] }]));
   const { span } = falsePartOf(evaluator, term).expr;
-  return { fault: { kind: "assert", message: `\`${name}\` is false`, span, parts, isUnmet: true }, isFalse: true };
+  return { fault: unmet(`\`${name}\` is false`, span, parts), isFalse: true };
+}
+
+function unmet(message: string, span: Span, parts: readonly Part[]): Fault {
+  return { kind: "assert", message, span, parts, isUnmet: true };
 }
 
 function partsOf({ bindings, parts }: Explanation): readonly Part[] {
