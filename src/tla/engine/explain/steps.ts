@@ -69,8 +69,7 @@ export class StepDescriber {
     const endings = endingsOf(this.#machine, state).filter(
       ({ instance }) => instances[instance]?.name === instances[known]?.name,
     );
-    return [...new Set(endings.map(({ instance }) => instance))].flatMap((instance) => {
-      const own = endings.filter((each) => each.instance === instance);
+    return [...Map.groupBy(endings, ({ instance }) => instance)].flatMap(([instance, own]) => {
       const branches = this.#stepsOf(state, instance, own);
       for (const { step } of branches) walkedInstances.set(step, instance);
       return branches;
@@ -84,12 +83,9 @@ export class StepDescriber {
     let waiting: Wait["process"];
     let transition = 0;
     const blocked = (trail: Trail, guard: Term, emptySet: Term | undefined): boolean => {
-      const dataArguments = waiting ? [] : dataArgumentsOf(evaluator, trail.action);
-      const step = {
-        ...this.#describe(trail.action),
-        ...(dataArguments.includes(0) && { dataArguments }),
-        ...(waiting && { process: { ...waiting, to: undefined } }),
-      };
+      const step = waiting
+        ? { ...this.#describe(trail.action), process: { ...waiting, to: undefined } }
+        : this.#describeWithData(trail.action);
       const describe = (): Wait => {
         const about = { kind: "action", ...(waiting && { process: waiting }) } as const;
         const wait = this.#asWritten(this.#waitAt(about, trail, guard, emptySet));
@@ -205,10 +201,8 @@ export class StepDescriber {
       const witnesses = witnessesOf(trail?.guards.filter(({ level }) => level === Level.state) ?? []);
       const named = trail?.action ?? action;
       const label = this.processes.places[instance]?.label;
-      const dataArguments = label ? [] : dataArgumentsOf(evaluator, named);
       const step = {
-        ...this.#describe(named),
-        ...(dataArguments.includes(0) && { dataArguments }),
+        ...(label ? this.#describe(named) : this.#describeWithData(named)),
         ...(witnesses.length > 0 && { witnesses }),
         ...this.processes.describe(instance, ending.next),
       };
@@ -254,6 +248,11 @@ export class StepDescriber {
       bindings: namedValues(evaluator, bindings),
       messages: [],
     };
+  }
+
+  #describeWithData(action: NamedAction): TraceStep {
+    const dataArguments = dataArgumentsOf(this.#machine.evaluator, action);
+    return { ...this.#describe(action), ...(dataArguments.includes(0) && { dataArguments }) };
   }
 
   #needsOf(trail: Trail, guard: Term, process: Wait["process"]): Needs {
