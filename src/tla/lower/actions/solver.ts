@@ -12,7 +12,7 @@ import { Level, part, type Term, type TermOf } from "../../evaluate/index.js";
 import { componentsOf } from "../../evaluate/logic.js";
 import { isBranchingFormula } from "../../evaluate/membership/hidden-errors.js";
 import { isCountedOnce, isRecursiveCall, primed, unfold } from "../../evaluate/unfold.js";
-import { bind } from "../expressions/binders.js";
+import { bind, scopesOf } from "../expressions/binders.js";
 import type { Expressions, Frame } from "../expressions/frame.js";
 import { checkedBodyAt } from "../expressions/functions.js";
 import { ALWAYS, and, assuming, type Guarded, less, literal, NEVER, type Node, not } from "../terms/index.js";
@@ -226,7 +226,7 @@ export class Solver {
       );
     return this.after(
       frame,
-      () => frame.cases(binders, term),
+      () => scopesOf(binders, term, frame),
       (cases) => either(cases.map(({ guard, value }) => this.#if(guard, () => branch(value)))),
     );
   }
@@ -251,7 +251,7 @@ export class Solver {
           : conjunct(guard, inner, at, later);
     return this.after(
       frame,
-      () => frame.run.map(frame.cases(binders, term), (scopeOf) => ({ expr: body, scope: scopeOf() })),
+      () => frame.run.map(scopesOf(binders, term, frame), (scopeOf) => ({ expr: body, scope: scopeOf() })),
       (cases) =>
         this.#unlessFailed(this.#tryEach(cases, frame), () =>
           cases.reduceRight((later, { guard, value }) => before(later, guard, value), rest)(frame),

@@ -33,6 +33,7 @@ export function rangeOf({ set }: Binder, term: Term, frame: Frame): Symbolic {
 /** Returns the values that a bound name takes. */
 type Lister = typeof contentsOf;
 
+/** Returns the scopes of a body, the first binder fastest. Making one can fail. */
 export function scopesOf(
   binders: readonly Binder[],
   term: Term,

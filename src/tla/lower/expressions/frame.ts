@@ -1,20 +1,18 @@
 import { present } from "../../../core/base/present.js";
 import { Unsupported } from "../../../core/contracts/language/unsupported.js";
-import type { Binder } from "../../core.js";
 import { lazy, literalOf } from "../../evaluate/compile.js";
 import type { Context } from "../../evaluate/context.js";
-import { type Evaluator, Level, type Scope, type Term } from "../../evaluate/index.js";
+import { type Evaluator, Level, type Term } from "../../evaluate/index.js";
 import { componentsOf } from "../../evaluate/logic.js";
 import { isLazy as staysLazy } from "../../evaluate/sets.js";
 import { LOOPS } from "../../evaluate/summary.js";
 import { placeOf, primed } from "../../evaluate/unfold.js";
 import { UNSET } from "../../values/index.js";
-import { ALWAYS, type Guarded, NEVER, type Node } from "../terms/index.js";
+import { ALWAYS, NEVER, type Node } from "../terms/index.js";
 import { forced, isLazy, truthOf } from "../values/access.js";
 import { equal } from "../values/equality.js";
 import type { Attempt, Run } from "../values/run.js";
 import { NOTHING, type Symbolic } from "../values/symbolic.js";
-import { scopesOf } from "./binders.js";
 import { Keys, type SymbolicCell } from "./keys.js";
 import { computed } from "./operators.js";
 import { Recursion } from "./recursion.js";
@@ -98,11 +96,6 @@ export class Frame {
 
   truth(term: Term): Node {
     return truthOf(this.run, this.unforced(term));
-  }
-
-  /** Returns the scopes of a body, the first binder fastest. Making one can fail. */
-  cases(binders: readonly Binder[], term: Term): Guarded<() => Scope>[] {
-    return scopesOf(binders, term, this);
   }
 
   unchanged(term: Term): Node {
