@@ -227,15 +227,10 @@ export class Translator {
     const [isEnabled, isTaken] = [this.#stateLiteral(enabled), this.#stepLiteral(angle)];
     this.enablings.push(this.atoms.add(enabled, false));
     const written = `<<${this.#text(action)}>>_${this.#text(subscript)}`;
-    const twice = (outer: "always" | "eventually", operand: Clause): Clause => {
-      const [inner, sign, innerSign] =
-        outer === "always" ? (["eventually", "[]", "<>"] as const) : (["always", "<>", "[]"] as const);
-      return this.#prefixed(
-        outer,
-        this.#prefixed(inner, operand, innerSign + operand.text),
-        sign + innerSign + operand.text,
-      );
-    };
+    const once = (kind: "always" | "eventually", operand: Clause): Clause =>
+      this.#prefixed(kind, operand, (kind === "always" ? "[]" : "<>") + operand.text);
+    const twice: typeof once = (outer, operand) =>
+      once(outer, once(outer === "always" ? "eventually" : "always", operand));
     const left = twice(strength === "weak" ? "eventually" : "always", {
       kind: "predicate",
       text: `ENABLED ${written}`,
