@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { encode } from "../../../src/tools/prove/encode/encode.js";
-import type { SymbolicStep, System } from "../../../src/tools/prove/encode/system.js";
+import { encode, type System } from "../../../src/tools/prove/encode/encode.js";
+import type { SymbolicStep } from "../../../src/tools/prove/encode/system.js";
 import { compareEncoding } from "../../../src/tools/prove/guard/compare.js";
 import { Problem } from "../../../src/tools/prove/problem.js";
 import { testSolver } from "./support.js";

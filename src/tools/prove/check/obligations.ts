@@ -1,8 +1,9 @@
 import { present } from "../../../core/base/present.js";
 import { isStateInvariant } from "../../../core/contracts/outline.js";
 import type { Model } from "../../../core/model/ir.js";
+import type { System } from "../encode/encode.js";
 import { conjunctsOf } from "../encode/logic.js";
-import type { Branches, FreshState, SymbolicStep, System } from "../encode/system.js";
+import type { Branches, FreshState, SymbolicStep } from "../encode/system.js";
 import { orderOf } from "../order/structural-order.js";
 import { and, eq, isNode, nodesOf, not, some, substitute, type Term, type Variable } from "../terms/term.js";
 

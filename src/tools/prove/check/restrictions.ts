@@ -3,7 +3,7 @@ import type { Bound } from "../../../core/contracts/types.js";
 import { withTree } from "../../../core/language/model.js";
 import { quoteOnOneLine } from "../../../core/language/quote.js";
 import { printAtMost } from "../../../core/model/symbolic-bounds.js";
-import type { System } from "../encode/system.js";
+import type { System } from "../encode/encode.js";
 import { operators } from "../encode/types.js";
 import { mapInOrder, orderOf } from "../order/structural-order.js";
 import type { EveryRange } from "../result.js";

@@ -1,6 +1,7 @@
 import { unlessThrown } from "../../../core/base/unless-thrown.js";
 import { State } from "../../../core/interpreter/semantics/frame.js";
-import type { SymbolicState, System } from "../encode/system.js";
+import type { System } from "../encode/encode.js";
+import type { SymbolicState } from "../encode/system.js";
 import type { Solution } from "../solver/session.js";
 import type { Term } from "../terms/term.js";
 

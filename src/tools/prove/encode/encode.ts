@@ -24,7 +24,6 @@ import type {
   SymbolicFault,
   SymbolicState,
   SymbolicValue,
-  System,
   Valuation,
 } from "./system.js";
 import { BAGS, LISTS } from "./system.js";
@@ -34,12 +33,19 @@ export const DEFAULT_ROOM = 4;
 
 /** Encodes a model that was compiled for proofs. Its parts are encoded, or refused, when they are first needed. */
 export function encode(model: Model, { room = DEFAULT_ROOM }: EncodeOptions = {}): System {
-  return new EncodedModel(model, room);
+  return new System(model, room);
 }
 
-class EncodedModel implements System {
+/** A model as terms. Any method may throw `Unencodable`. */
+export class System {
+  /** The variables for the constants of `--every`, by name. */
   readonly constants: ReadonlyMap<string, Variable>;
+  /** True if a variable contains a sequence or mailbox without `max`. */
   readonly usesRoom: boolean;
+  /**
+   * The `assume`s, the types of those constants, and `Model.proof.conditions`. Errors in constants are faults of
+   * `initial`.
+   */
   readonly assumptions: Term;
   readonly #universe: Universe;
   readonly #specs = new WeakMap<Model, Spec>();
@@ -79,6 +85,7 @@ class EncodedModel implements System {
     this.assumptions = and(declaredAssumptions, ...boundConditions);
   }
 
+  /** True once a `for` over a set that is not listed has been encoded. Its messages rarely fit a fixed room. */
   get hasUnlistedLoop(): boolean {
     return this.#universe.hasUnlistedLoop;
   }
@@ -93,10 +100,16 @@ class EncodedModel implements System {
     return { ...newScope(this.#begin(model), state.values), next: next?.values };
   }
 
+  /** Makes an arbitrary state. `name` is part of the names of its unknowns. */
   freshState(name: string): FreshState {
     return this.#universe.inEitherOrder(() => freshState(name, this.#begin()));
   }
 
+  /**
+   * Each call has new choices, like each call of `steps`.
+   *
+   * @param sets values for the sets of `--every`, by slot. The caller states their types and `assume`s.
+   */
   initial(sets?: readonly SymbolicValue[]): Branches {
     const spec = this.#begin();
     const branches = this.#universe.inEitherOrder(() => withinRoom(initialBranches(spec, sets), [], spec));
@@ -104,6 +117,7 @@ class EncodedModel implements System {
     return { ...branches, guard, faults: [...this.#assumptionFaults, ...branches.faults] };
   }
 
+  /** In structural order. */
   steps(from: SymbolicState) {
     const scope = this.#scopeOf(from);
     return this.#universe.inEitherOrder(() =>
@@ -111,6 +125,10 @@ class EncodedModel implements System {
     );
   }
 
+  /**
+   * Encodes `Model.claims[index]`. A step invariant needs `next`. `step refines` with
+   * `next` is about that step. Without it, it says that the mapped state is an initial one.
+   */
   claim(index: number, state: SymbolicState, next?: SymbolicState): Term {
     const { predicate, refinement, span } = present(this.model.claims[index]);
     if (predicate !== undefined) return this.condition(predicate, state, { next });
@@ -124,12 +142,14 @@ class EncodedModel implements System {
     });
   }
 
+  /** True if the condition is true, without a fault. It has no choices, so it can be negated, and so can a claim. */
   condition(expr: Expr, state: SymbolicState, surroundings?: Surroundings): Term {
     const { source } = surroundings?.model ?? this.model;
     const compute = () => holds(expr, this.#scopeOf(state, surroundings));
     return locate(expr.span, source, () => this.#universe.inEitherOrder(compute));
   }
 
+  /** Makes an arbitrary value, and the condition that it belongs to the type. */
   freshValue(type: Type) {
     const { universe } = this.#begin();
     const { value } = arbitraryValue(type, universe);
@@ -146,6 +166,7 @@ class EncodedModel implements System {
     return equalLists(left.values, right.values);
   }
 
+  /** For every N, lifted values can come from the spec at any N. The caller gives `constants` that value. */
   lift(value: Value): SymbolicValue {
     return lift(value, this.#universe);
   }
@@ -154,10 +175,12 @@ class EncodedModel implements System {
     return { values: values.map((value) => this.lift(value)) };
   }
 
+  /** Returns the values of the unknowns with which the state has these values; undefined if they exceed the room. */
   assignmentOf(state: FreshState, values: readonly Value[]) {
     return assignmentOf(state, this.liftState(values).values, this.#begin());
   }
 
+  /** @throws RangeError if a number or a collection is too large for the interpreter */
   decode(value: SymbolicValue, type: Type, valuation: Valuation): Value {
     return new Decoder(this.#begin().universe, valuation).decode(value, type);
   }

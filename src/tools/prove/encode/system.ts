@@ -2,12 +2,11 @@ import { DiagnosticError } from "../../../core/base/diagnostic-error.js";
 import type { Source, Span } from "../../../core/base/source.js";
 import { unlessThrown } from "../../../core/base/unless-thrown.js";
 import type { FaultKind } from "../../../core/contracts/transition-system.js";
-import type { Expr, Model, Type } from "../../../core/model/ir.js";
-import type { Value } from "../../../core/model/values/value.js";
+import type { Model } from "../../../core/model/ir.js";
 import type { FunctionSymbol, Scalar, Term, Variable } from "../terms/term.js";
 import type { Member, SymbolicValue } from "./values.js";
 
-/* A model as terms. `encode(model, options)` in encode.ts makes it. Any method may throw `Unencodable`. */
+/* What a `System` of encode.ts takes and returns. */
 
 export type { SymbolicValue };
 
@@ -99,51 +98,6 @@ export interface Valuation {
 
 /** The values of unknowns. A variable has no arguments. */
 export type Assignment = ReadonlyMap<Unknown, (args: readonly Scalar[]) => Scalar>;
-
-export interface System {
-  readonly model: Model;
-  readonly room: number;
-  /** True if a variable contains a sequence or mailbox without `max`. */
-  readonly usesRoom: boolean;
-  /** True once a `for` over a set that is not listed has been encoded. Its messages rarely fit a fixed room. */
-  readonly hasUnlistedLoop: boolean;
-  /** The variables for the constants of `--every`, by name. */
-  readonly constants: ReadonlyMap<string, Variable>;
-  /**
-   * The `assume`s, the types of those constants, and `Model.proof.conditions`. Errors in constants are faults of
-   * `initial`.
-   */
-  readonly assumptions: Term;
-  /** Makes an arbitrary state. `name` is part of the names of its unknowns. */
-  freshState(name: string): FreshState;
-  /**
-   * Each call has new choices, like each call of `steps`.
-   *
-   * @param sets values for the sets of `--every`, by slot. The caller states their types and `assume`s.
-   */
-  initial(sets?: readonly SymbolicValue[]): Branches;
-  /** In structural order. */
-  steps(from: SymbolicState): readonly SymbolicStep[];
-  /**
-   * Encodes `Model.claims[index]`. A step invariant needs `next`. `step refines` with
-   * `next` is about that step. Without it, it says that the mapped state is an initial one.
-   */
-  claim(index: number, state: SymbolicState, next?: SymbolicState): Term;
-  /** True if the condition is true, without a fault. It has no choices, so it can be negated, and so can a claim. */
-  condition(expr: Expr, state: SymbolicState, surroundings?: Surroundings): Term;
-  /** Makes an arbitrary value, and the condition that it belongs to the type. */
-  freshValue(type: Type): { readonly value: SymbolicValue; readonly guard: Term };
-  equal(left: SymbolicValue, right: SymbolicValue): Term;
-  equalStates(left: SymbolicState, right: SymbolicState): Term;
-  /** For every N, lifted values can come from the spec at any N. The caller gives `constants` that value. */
-  lift(value: Value): SymbolicValue;
-  liftState(values: readonly Value[]): SymbolicState;
-  /** Returns the values of the unknowns with which the state has these values; undefined if they exceed the room. */
-  assignmentOf(state: FreshState, values: readonly Value[]): Assignment | undefined;
-  /** @throws RangeError if a number or a collection is too large for the interpreter */
-  decode(value: SymbolicValue, type: Type, valuation: Valuation): Value;
-  decodeState(state: SymbolicState, valuation: Valuation): readonly Value[];
-}
 
 export function unlessRefused<Result>(run: () => Result): Result | undefined {
   return unlessThrown([Unencodable], run);

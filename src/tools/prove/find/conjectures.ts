@@ -6,7 +6,7 @@ import type { Model } from "../../../core/language/model.js";
 import type { Value } from "../../../core/model/values/value.js";
 import { isInvariant, isStatePremise, Obligations } from "../check/obligations.js";
 import { copiesOf } from "../encode/bags.js";
-import { encode } from "../encode/encode.js";
+import { encode, type System } from "../encode/encode.js";
 import { everyElement } from "../encode/sets.js";
 import {
   BAGS,
@@ -15,7 +15,6 @@ import {
   type SymbolicState,
   type SymbolicStep,
   type SymbolicValue,
-  type System,
   unlessRefused,
 } from "../encode/system.js";
 import { isBag, isTerm } from "../encode/values.js";

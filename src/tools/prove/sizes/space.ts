@@ -4,8 +4,7 @@ import { hasSymbolicBound, substituteBound } from "../../../core/model/symbolic-
 import { assumptionsOf } from "../check/restrictions.js";
 import { leastSolution } from "../check/small-values.js";
 import type { Deadline } from "../deadline.js";
-import { encode } from "../encode/encode.js";
-import type { System } from "../encode/system.js";
+import { encode, type System } from "../encode/encode.js";
 import { type Problem, type Size, sizeFrom } from "../problem.js";
 import type { EveryRange } from "../result.js";
 import type { Session } from "../solver/session.js";
