@@ -158,7 +158,9 @@ export class Problem {
     return this.#with({ ...this.#instanceWith(values), sets });
   }
 
-  at(size: Size): Problem {
+  /** The size is undefined if no integer is symbolic. */
+  at(size: Size | undefined): Problem {
+    if (size === undefined) return this;
     const values = Object.fromEntries(Object.entries(size).map(([name, value]) => [name, `${value}`]));
     return this.#variants.getOrInsertComputed(printSize(size), () => this.#with(this.#instanceWith(values)));
   }

@@ -69,7 +69,7 @@ export function withSize<Found extends Pick<ProofVerdict, "trace" | "fault">>(
   size: Size | undefined,
   { problem, sizes }: { readonly problem: Problem; readonly sizes: Sizes | undefined },
 ): Found & Required<Pick<ProofVerdict, "size">> & Pick<ProofVerdict, "constants"> {
-  const { model } = size ? problem.at(size) : problem;
+  const { model } = problem.at(size);
   const slots = model.proof?.sets?.slots ?? [];
   const fault = slots.length > 0 ? found.fault?.fault : undefined;
   const values = found.trace?.states[0]?.values ?? (fault && valuesAtInitialFault(fault, model).map(toDatum));

@@ -123,9 +123,7 @@ export class ProgressStage {
 
   #flawOf(premise: string, trace: Trace, size: Size | undefined): Flaw | undefined {
     const known = this.#flaws.getOrInsertComputed(trace, () => new Map());
-    return known.getOrInsertComputed(premise, () =>
-      explainFlaw((size ? this.problem.at(size) : this.problem).model, premise, trace),
-    );
+    return known.getOrInsertComputed(premise, () => explainFlaw(this.problem.at(size).model, premise, trace));
   }
 }
 

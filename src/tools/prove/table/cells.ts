@@ -91,7 +91,7 @@ export class CellChecker {
     const { problem, claims } = this.task;
     const { at } = value;
     const unconfirmed = undecided("the solver found neither a proof nor a counterexample that can be replayed");
-    const model = at && !isSmall(at) ? undefined : (at ? problem.at(at) : problem).compilation.model;
+    const model = at && !isSmall(at) ? undefined : problem.at(at).compilation.model;
     if (model === undefined) return { ...unconfirmed, at };
     const deadline = this.task.deadline.renewed(COUNTEREXAMPLE_SECONDS);
     const explain = (): TableCell => {

@@ -99,7 +99,7 @@ function ranked(formulas: readonly string[], problem: Problem, table: ProofTable
   const broken = table.rows.flatMap(({ name: row, cells }) =>
     cells.flatMap(({ counterexample, at }, index) => {
       if (counterexample === undefined) return [];
-      const { model } = at ? extended.at(at) : extended;
+      const { model } = extended.at(at);
       const runner = runners.getOrInsertComputed(model, () => new Runner(model));
       const state = runner.engine.stateOf(present(counterexample.trace.states[0]).values);
       return { name: { row, column: present(table.columns[index]).name }, runner, state };

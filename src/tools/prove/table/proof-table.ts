@@ -288,7 +288,7 @@ class TableMaker {
   /** Returns undefined unless the subject is a premise. */
   #flawOf(subject: Subject, trace: Trace, at: Size | undefined): LineFlaw | undefined {
     const { line, name } = present(this.#heads.get(subject));
-    const { model } = at ? this.problem.at(at) : this.problem;
+    const { model } = this.problem.at(at);
     const flaw = line && (this.#flaws.get(trace) ?? explainFlaw(model, name, trace));
     if (flaw !== undefined) this.#flaws.set(trace, flaw);
     return flaw;
@@ -316,7 +316,7 @@ class TableMaker {
   }
 
   #withOwnSpans(verdict: ProofVerdict, at: Size | undefined): ProofVerdict {
-    return withSpansIn(this.model.source, verdict, (at ? this.problem.at(at) : this.problem).model.source);
+    return withSpansIn(this.model.source, verdict, this.problem.at(at).model.source);
   }
 
   #report(activity: string): void {

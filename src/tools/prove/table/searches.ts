@@ -101,7 +101,7 @@ export class Searches {
   }
 
   #modelAt(at: Size | undefined): Model | undefined {
-    const { model } = (at ? this.problem.at(at) : this.problem).compilation;
+    const { model } = this.problem.at(at).compilation;
     return model && !hasTooManySets(model) ? model : undefined;
   }
 

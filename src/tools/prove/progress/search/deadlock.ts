@@ -9,7 +9,7 @@ export function confirmDeadlock(broken: ProofVerdict, scope: Scope): ProofVerdic
   const last = trace?.states.at(-1);
   if (status !== "fails" || last === undefined || trace?.arbitrary) return undefined;
   const { size } = instanceOf(broken, scope);
-  const { engine } = new Runner((size ? scope.problem.at(size) : scope.problem).model);
+  const { engine } = new Runner(scope.problem.at(size).model);
   const state = engine.stateOf(last.values);
   if (hasStep(engine.system, state) || engine.system.mayTerminate(state) !== false) return undefined;
   return { status, trace, waits: engine.blocked(state), size: broken.size, ...(constants && { constants }) };

@@ -42,7 +42,7 @@ export function describeInstance({ size, sets }: Instance, { sizes }: Scope): Pi
 
 /** Lists instances that the `assume`s allow. */
 export function instancesAt(size: Size | undefined, { problem }: Scope): Instance[] {
-  const { model } = (size ? problem.at(size) : problem).compilation;
+  const { model } = problem.at(size).compilation;
   const slots = model?.proof?.sets?.slots;
   if (model === undefined || slots === undefined) return [{ size, sets: [] }];
   const initialisations = model.initialisations.filter(({ slot }) => slots.includes(slot));
@@ -64,7 +64,7 @@ export function instancesAt(size: Size | undefined, { problem }: Scope): Instanc
 
 /** Returns undefined if the spec has errors with these values, or a set has none. */
 export function modelOf({ size, sets }: Instance, { problem }: Scope): Model | undefined {
-  const sized = size ? problem.at(size) : problem;
+  const sized = problem.at(size);
   const texts = Object.fromEntries(sets.map(({ name, value }) => [name, expressionText(value)]));
   const { model } = (sets.length === 0 ? sized : sized.withSets(texts)).compilation;
   return model?.proof?.sets ? undefined : model;
