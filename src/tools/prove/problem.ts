@@ -1,6 +1,7 @@
 import type { Diagnostic } from "../../core/base/diagnostic.js";
 import { present } from "../../core/base/present.js";
 import { type StoredFile, storedReader } from "../../core/base/sources/read-log.js";
+import type { NamedValue } from "../../core/contracts/result.js";
 import type { Compilation, Compiler } from "../../core/language/compilation.js";
 import type { Model } from "../../core/language/model.js";
 import type { Spec } from "../../core/language/syntax/ast.js";
@@ -51,6 +52,10 @@ const knownSizes = new Map<string, Size>();
 /** Returns the same object for equal lists, so that a size can be a key. */
 export function sizeFrom(values: readonly (readonly [name: string, value: number])[]): Size {
   return knownSizes.getOrInsertComputed(values.join(), () => Object.fromEntries(values));
+}
+
+export function integersOf(size: Size = {}): NamedValue[] {
+  return Object.entries(size).map(([name, value]) => ({ name, value }));
 }
 
 /** `N = 4, T = 1` */

@@ -11,7 +11,7 @@ import { toDatum } from "../../core/model/values/datum.js";
 import type { Value } from "../../core/model/values/value.js";
 import { hasPart } from "../../core/model/visit.js";
 import type { Sizes } from "./check/every.js";
-import type { Problem, Size } from "./problem.js";
+import { integersOf, type Problem, type Size } from "./problem.js";
 import type { ProofResult, ProofVerdict } from "./result.js";
 
 /* The values of the constants for which verdicts and traces count. */
@@ -77,7 +77,7 @@ export function withSize<Found extends Pick<ProofVerdict, "trace" | "fault">>(
     const value = values?.[slot];
     return value === undefined ? [] : { name: present(model.variables[slot]).name, value };
   });
-  const integers = Object.entries(size ?? {}).map(([name, value]) => ({ name, value }));
+  const integers = integersOf(size);
   const isTuple = slots.length > 0 || integers.length > 1;
   return { ...found, size: sizes && size?.[sizes.range.name], ...(isTuple && { constants: [...integers, ...sets] }) };
 }

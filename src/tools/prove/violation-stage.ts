@@ -4,7 +4,7 @@ import { compareSizes } from "./check/small-sizes.js";
 import { thresholdsOf } from "./concrete/large-numbers.js";
 import type { Deadline } from "./deadline.js";
 import { partialSearchOf, smallSearchOf } from "./finite/small-search.js";
-import { sizeFrom, type Size as Tuple } from "./problem.js";
+import { integersOf, sizeFrom, type Size as Tuple } from "./problem.js";
 import { announce, isSmall, type ProofState, possiblyFalse, problemAt } from "./proof-state.js";
 import { DeepSearch, type SearchMethod } from "./refute/refute.js";
 import { claimsAmong, type Goals } from "./refute/replay.js";
@@ -207,7 +207,7 @@ export class ViolationStage {
     const { source } = problemAt(this.state, size).model;
     if (isExhaustive) this.#exhausted.add(size);
     if (searched !== undefined && size === this.state.sizes?.confirming[0]) {
-      const constants = Object.entries(size ?? {}).map(([name, value]) => ({ name, value }));
+      const constants = integersOf(size);
       this.state.smallSearch ??= smallSearchOf(searched, constants);
       this.state.partialSearch ??= partialSearchOf(searched, constants);
     }

@@ -13,7 +13,7 @@ import type { Value } from "../../../core/model/values/value.js";
 import type { Deadline } from "../deadline.js";
 import { encode, type System } from "../encode/encode.js";
 import { type Unknown, unlessRefused } from "../encode/system.js";
-import { type Problem, type Size, sizeFrom } from "../problem.js";
+import { integersOf, type Problem, type Size, sizeFrom } from "../problem.js";
 import type { NoInitialState } from "../result.js";
 import { defaultOf } from "../solver/assignment.js";
 import { type Session, type Solution, type Solver, withSession } from "../solver/session.js";
@@ -232,7 +232,6 @@ class Search {
     }
     const samples = this.#samples.toSorted((one, other) => compareSizes(one.size, other.size));
     const named = samples.filter(({ hasState }) => !hasState).slice(0, NAMED_VALUES);
-    const integersOf = (size: Size) => Object.entries(size).map(([name, value]) => ({ name, value }));
     return {
       values: named.map(({ size, sets }) => [...integersOf(size), ...sets]),
       assume: proposeAssumption(samples, problem),

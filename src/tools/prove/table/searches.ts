@@ -8,7 +8,7 @@ import { compareSizes } from "../check/small-sizes.js";
 import { Runner, statesOf } from "../concrete/runner.js";
 import type { Deadline } from "../deadline.js";
 import { partialSearchOf, smallSearchOf } from "../finite/small-search.js";
-import type { Problem, Size } from "../problem.js";
+import { integersOf, type Problem, type Size } from "../problem.js";
 import { DeepSearch, searchBriefly } from "../refute/refute.js";
 import type { Goals } from "../refute/replay.js";
 import type { ProofVerdict, SmallSearch } from "../result.js";
@@ -73,7 +73,7 @@ export class Searches {
 
   remarksAt(at: Size | undefined): SmallSearch | undefined {
     const searched = this.#results.get(at)?.searched;
-    const constants = Object.entries(at ?? {}).map(([name, value]) => ({ name, value }));
+    const constants = integersOf(at);
     return searched && (smallSearchOf(searched, constants) ?? partialSearchOf(searched, constants));
   }
 

@@ -7,7 +7,7 @@ import { withinWork } from "../../../../core/interpreter/semantics/work.js";
 import type { Model } from "../../../../core/language/model.js";
 import { toDatum } from "../../../../core/model/values/datum.js";
 import type { Sizes } from "../../check/every.js";
-import { type Problem, type Size, sizeFrom } from "../../problem.js";
+import { integersOf, type Problem, type Size, sizeFrom } from "../../problem.js";
 import type { ProofVerdict } from "../../result.js";
 
 /* A model with symbolic sets lacks the `fairness` declarations. So a search for a lasso fixes the sets too. */
@@ -35,7 +35,7 @@ export function instanceOf({ size, constants }: Pick<ProofVerdict, "size" | "con
 
 /** The inverse of `instanceOf`. */
 export function describeInstance({ size, sets }: Instance, { sizes }: Scope): Pick<ProofVerdict, "size" | "constants"> {
-  const integers = Object.entries(size ?? {}).map(([name, value]) => ({ name, value }));
+  const integers = integersOf(size);
   const isTuple = sets.length > 0 || integers.length > 1;
   return { size: sizes && size?.[sizes.range.name], ...(isTuple && { constants: [...integers, ...sets] }) };
 }
