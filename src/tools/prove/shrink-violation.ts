@@ -29,7 +29,7 @@ export async function shrinkViolation(
   const { goal, method, seconds } = find;
   let best = find;
   const record = (size: Size, goals: Goals): boolean => {
-    const verdict = goal === "errors" ? goals.errors : goals.claims.get(goal);
+    const verdict = goals.violationOf(goal);
     if (verdict === undefined) return false;
     best = { ...find, size, goals };
     state.verdicts.replace(goal, withSize(verdict, size, state), goals.model.source);

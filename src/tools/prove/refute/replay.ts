@@ -55,6 +55,10 @@ export class Goals {
     return this.isExhaustive || this.errors !== undefined || (this.open.length === 0 && this.claims.size > 0);
   }
 
+  violationOf(goal: Goal): ProofVerdict | undefined {
+    return goal === "errors" ? this.errors : this.claims.get(goal);
+  }
+
   /** Records a counterexample, if the interpreter confirms it. Returns true if it does. */
   offer(goal: Goal, states: readonly State[], runner: Runner): boolean {
     const path = pathThrough(states, runner);

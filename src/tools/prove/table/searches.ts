@@ -20,10 +20,6 @@ const BRIEF_SECONDS = 0.3;
 const DEEP_SECONDS = 2;
 const FEW_STATES = 5000;
 
-function violationIn({ claims, errors }: Goals, subject: Subject): ProofVerdict | undefined {
-  return subject === "errors" ? errors : claims.get(subject);
-}
-
 /** What searches of the reachable states say about the rows. The size is undefined if no integer is symbolic. */
 export class Searches {
   readonly violations = new Map<Subject, { readonly verdict: ProofVerdict; readonly at: Size | undefined }>();
@@ -79,7 +75,7 @@ export class Searches {
 
   passedBy(subject: Subject): readonly TableSearch[] {
     return [...this.#results]
-      .filter(([, result]) => result.states > 0 && !violationIn(result, subject))
+      .filter(([, result]) => result.states > 0 && !result.violationOf(subject))
       .map(([at, { states, isExhaustive }]) => ({ at, states, isComplete: isExhaustive }))
       .sort((one, other) => compareSizes(one.at ?? {}, other.at ?? {}));
   }
@@ -88,14 +84,14 @@ export class Searches {
   stateBeforeViolation(subject: Subject, at: Size | undefined): TraceState | undefined {
     const result = this.#results.get(at);
     const isLast = subject === "errors" || isStatePremise(subject, this.problem.model);
-    return result && violationIn(result, subject)?.trace?.states.at(isLast ? -1 : -2);
+    return result?.violationOf(subject)?.trace?.states.at(isLast ? -1 : -2);
   }
 
   /** If the first state of a step that breaks a row were reachable, the row would be false. */
   firstStateOf(trace: Trace, subject: Subject, at: Size | undefined): TableCell["firstState"] {
     const result = this.#results.get(at);
     if (result === undefined) return "unknown";
-    if (!violationIn(result, subject)) return result.isExhaustive ? "unreachable" : "unknown";
+    if (!result.violationOf(subject)) return result.isExhaustive ? "unreachable" : "unknown";
     const list = () => reachabilityIn(present(this.#modelAt(at)), this.deadline.renewed(BRIEF_SECONDS));
     return this.#reachability.getOrInsertComputed(at, list)(trace);
   }
@@ -108,7 +104,7 @@ export class Searches {
   #record(result: Goals, at: Size | undefined): void {
     const lengthOf = (verdict?: ProofVerdict): number => verdict?.trace?.states.length ?? Number.POSITIVE_INFINITY;
     for (const subject of [...this.claims, "errors" as const]) {
-      const verdict = violationIn(result, subject);
+      const verdict = result.violationOf(subject);
       if (verdict && lengthOf(verdict) < lengthOf(this.violations.get(subject)?.verdict))
         this.violations.set(subject, { verdict, at });
     }
