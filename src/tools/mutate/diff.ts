@@ -3,7 +3,7 @@ import { createTwoFilesPatch, FILE_HEADERS_ONLY } from "diff";
 import type { Source } from "../../core/base/source.js";
 import { sanitize } from "../../core/report/printable-text.js";
 import type { Style } from "../../core/report/style.js";
-import type { Mutant } from "./mutant.js";
+import { applyMutant, type Mutant } from "./mutant.js";
 
 const TAB_WIDTH = 8;
 
@@ -34,8 +34,8 @@ function expandTabs(line: string): string {
 }
 
 /** Returns a unified diff with one line of context, for `patch`. */
-export function formatPatch({ name, text }: Source, { span, replacement }: Mutant): string {
-  const changed = text.slice(0, span.start) + replacement + text.slice(span.end);
+export function formatPatch({ name, text }: Source, mutant: Mutant): string {
+  const changed = applyMutant(text, mutant);
   const options = { context: 1, headerOptions: FILE_HEADERS_ONLY };
   return createTwoFilesPatch(name, name, text, changed, undefined, undefined, options);
 }

@@ -1,3 +1,4 @@
+import { closureOf } from "../../core/base/closure.js";
 import { type Diagnostic, joinCode } from "../../core/base/diagnostic.js";
 import type { Source } from "../../core/base/source.js";
 import { isHypothesis, isStatePremise } from "./check/obligations.js";
@@ -61,8 +62,7 @@ export function explainUndecided(state: ProofState, deadline: Deadline): void {
   const others = subjects.filter((subject) => !roots.has(subject));
   for (const subject of others) {
     // Each proof includes the absence of errors.
-    const needed = new Set<Subject>([subject, "errors"]);
-    for (const each of needed) for (const claim of supports.get(each) ?? []) needed.add(claim);
+    const needed = closureOf<Subject>([subject, "errors"], (each) => supports.get(each));
     const waitsFor = [...roots].flatMap((root) => (root !== "errors" && needed.has(root) ? verdicts.nameOf(root) : []));
     verdicts.set(subject, {
       status: "undecided",

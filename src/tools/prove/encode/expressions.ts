@@ -57,7 +57,7 @@ export function evaluateSet(expr: Expr, scope: Scope): SymbolicSet {
 }
 
 export function evaluateSome(expr: Expr, scope: Scope): SymbolicValue {
-  return unwrap(evaluate(expr, scope), expr.type.kind === "option" ? expr.type.of : expr.type, expr.span, scope);
+  return unwrap(evaluate(expr, scope), unwrapped(expr.type), expr.span, scope);
 }
 
 /** Unless the type is an option, demands that the value is not `none`, and returns its content. */

@@ -1,5 +1,5 @@
 import { present } from "../../../core/base/present.js";
-import type { Expr, ExprNode, Type } from "../../../core/model/ir.js";
+import { type Expr, type ExprNode, type Type, unwrapped } from "../../../core/model/ir.js";
 import { isLazy } from "../../../core/model/values/evaluation-rules.js";
 import { all, and, eq, highOf, ite, lowOf, not, type Term } from "../terms/term.js";
 import { equal, less } from "./compare.js";
@@ -15,7 +15,7 @@ import { asOption, asTerm, isTerm, itemsOf, type SymbolicSet, type SymbolicValue
 
 /** True unless the value is `none`, or a tuple with that item. */
 export function isOrderable(value: SymbolicValue, type: Type): Term {
-  const isTuple = (type.kind === "option" ? type.of : type).kind === "tuple";
+  const isTuple = unwrapped(type).kind === "tuple";
   return isSomeAnd(value, (content) => !isTuple || all(itemsOf(content).map((item) => asOption(item).isSome)));
 }
 

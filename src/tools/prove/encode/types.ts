@@ -7,6 +7,7 @@ import {
   isUnboundedInt,
   mapComponents,
   type Type,
+  unwrapped,
 } from "../../../core/contracts/types.js";
 import { hasSymbolicBound } from "../../../core/model/symbolic-bounds.js";
 import { isEnumerable, sizeOf, valuesOf } from "../../../core/model/values/domain.js";
@@ -212,7 +213,7 @@ export class Universe {
     if (!needsRoom(type)) return true;
     const { isSome, content } = asOption(value);
     if (content === undefined) return true;
-    const whole = type.kind === "option" ? type.of : type;
+    const whole = unwrapped(type);
     const isShort = !isUnboundedSequence(whole) || le(asSequence(content).length, this.room);
     const areShort = everyPart(content, whole, (part, of) => this.isWithinRoom(part, of));
     return implies(isSome, and(isShort, areShort));

@@ -1,4 +1,5 @@
 import type { Model } from "../../../core/language/model.js";
+import { takeName } from "../../../core/language/syntax/fresh-names.js";
 import { hasTooManySets } from "../check/arbitrary-sets.js";
 import { isPremise } from "../check/obligations.js";
 import type { Deadline } from "../deadline.js";
@@ -157,8 +158,7 @@ export class LemmaFinder {
   /** Prints lemmas as one invariant, under a name that no file of the spec contains. */
   declare({ input }: Problem, texts: readonly string[]): FoundInvariant {
     const words = new Set([input, ...(input.files ?? [])].flatMap(({ text }) => text?.match(/\bReason\d*\b/g) ?? []));
-    let name = "Reason";
-    for (let number = 2; words.has(name); number++) name = `Reason${number}`;
+    const name = takeName("Reason", words);
     const lemmas = texts.map((text) => this.#returned.get(text) ?? lemmaOfText(text, 0));
     return { name, count: lemmas.length, text: formatInvariant(name, lemmas) };
   }

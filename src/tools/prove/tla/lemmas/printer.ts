@@ -4,7 +4,7 @@
  */
 
 import { present } from "../../../../core/base/present.js";
-import { componentsOf, type Type } from "../../../../core/contracts/types.js";
+import { componentsOf, type Type, unwrapped } from "../../../../core/contracts/types.js";
 import type { Model } from "../../../../core/language/model.js";
 import type { Binder, Expr, ExprNode, Pattern } from "../../../../core/model/expressions.js";
 import { itemTypes } from "../../../../core/model/values/value.js";
@@ -32,7 +32,7 @@ import {
   unprintable,
   within,
 } from "./formula.js";
-import { bare, idIn, isError, isNone, required, sortedArms } from "./trees.js";
+import { bare, idIn, isError, isNone, sortedArms } from "./trees.js";
 import { CUT, contentOf, interval, type Known, keyOf, partsOf, setOf, type Values, withoutOption } from "./values.js";
 
 /** `name \in set`, for the elements that pass `test`. */
@@ -368,7 +368,7 @@ export class Printer {
       const set = this.#print(over, setOf(this.#uses.get(name)));
       bound = { name: closed(name, contentOf(set.of)), set, test: TRUE };
     }
-    this.#match(pattern, bound.name, componentsOf(required(over.type))[0] ?? unprintable());
+    this.#match(pattern, bound.name, componentsOf(unwrapped(over.type))[0] ?? unprintable());
     return bound;
   }
 
@@ -387,7 +387,7 @@ export class Printer {
       const parts = variant?.parts ?? (value.operator === "<<" ? value.operands : undefined);
       return parts?.[at] ?? closed(`${tight(value)}[${at + 1}]`, partsOf(withoutOption(value.of))[at]);
     };
-    const types = itemTypes(required(type), index);
+    const types = itemTypes(unwrapped(type), index);
     const tests = [...subpatternsOf(pattern)].map(([at, each]) => this.#match(each, partAt(at), present(types[at])));
     return and(type.kind === "option" ? not(this.#isNone(value)) : TRUE, variant?.test ?? TRUE, ...tests);
   }

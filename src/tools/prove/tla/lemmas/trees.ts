@@ -1,11 +1,10 @@
-import type { Type } from "../../../../core/contracts/types.js";
+import { type Type, unwrapped } from "../../../../core/contracts/types.js";
 import type { Expr, ExprNode } from "../../../../core/model/expressions.js";
+import { areDisjoint } from "../../order/model-graph.js";
 import { unprintable } from "./formula.js";
 
 export const bare = (expr: Expr): Expr =>
   expr.kind === "check" || expr.kind === "require" ? bare(expr.operand) : expr;
-
-export const required = (type: Type): Type => (type.kind === "option" ? type.of : type);
 
 export function isNone(expr: Expr): boolean {
   const inner = bare(expr);
@@ -21,14 +20,13 @@ export function isError(expr: Expr): boolean {
 
 /** Moves arms like `V(x): false` to the end, where they need no test. */
 export function sortedArms({ arms }: ExprNode<"match">): ExprNode<"match">["arms"] {
-  const variants = new Set(arms.flatMap(({ pattern }) => (pattern.kind === "variant" ? pattern.variant : [])));
   const rankOf = (body: Expr): number => (body.kind !== "literal" ? 0 : body.value === true ? 1 : 2);
-  return variants.size === arms.length ? arms.toSorted((a, b) => rankOf(a.body) - rankOf(b.body)) : arms;
+  return areDisjoint(arms) ? arms.toSorted((a, b) => rankOf(a.body) - rankOf(b.body)) : arms;
 }
 
 /** Returns the name of a field or a variant. */
 export function idIn(whole: Type, at: number): string {
-  const type = required(whole);
+  const type = unwrapped(whole);
   return (
     (type.kind === "record" ? type.fields : type.kind === "variants" ? type.variants : [])[at]?.name ?? unprintable()
   );
