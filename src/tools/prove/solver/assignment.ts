@@ -16,8 +16,7 @@ export class Assignment {
       checkedValue(node, value);
       if (!node.symbol) continue;
       const keys = node.operands.map((operand) => this.value(operand));
-      const table = this.tables.get(node.symbol) ?? new Map<string, Entry>();
-      this.tables.set(node.symbol, table.set(keys.join(), { keys, value }));
+      this.tables.getOrInsertComputed(node.symbol, () => new Map()).set(keys.join(), { keys, value });
     }
   }
 

@@ -16,11 +16,7 @@ export class Candidates {
     nodes: Iterable<TermNode>,
     private readonly extras?: readonly Term[],
   ) {
-    for (const node of nodes) {
-      if (!node.symbol) continue;
-      this.applications.getOrInsert(node.symbol, []);
-      this.applications.get(node.symbol)?.push(node);
-    }
+    for (const node of nodes) if (node.symbol) this.applications.getOrInsert(node.symbol, []).push(node);
   }
 
   of(quantifier: TermNode, index: number): ReadonlyMap<number, Term> {

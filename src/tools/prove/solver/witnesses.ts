@@ -26,11 +26,9 @@ export class Witnesses {
   open(formula: Term, taken: number, isTrue = true, depth = 0): Opened {
     if (!isNode(formula) || !formula.hasQuantifier || depth > maxDepth || taken > maxWitnesses)
       return { formula, taken };
-    const results = this.known.get(formula) ?? new Map<number, Opened>();
+    const results = this.known.getOrInsertComputed(formula, () => new Map<number, Opened>());
     const key = 2 * taken + Number(isTrue);
-    const opened = results.get(key) ?? this.openNode(formula, taken, isTrue, depth + 1);
-    this.known.set(formula, results.set(key, opened));
-    return opened;
+    return results.getOrInsertComputed(key, () => this.openNode(formula, taken, isTrue, depth + 1));
   }
 
   private openNode(node: TermNode, taken: number, isTrue: boolean, depth: number): Opened {
