@@ -29,12 +29,9 @@ const DIVISORS = [2, 3, 4, 5, 6, 7, 8];
 export function proposeAssumption(samples: readonly Sample[], problem: Problem): string | undefined {
   const kept = samples.filter(({ hasState }) => hasState);
   const unwanted = samples.filter(({ hasState }) => !hasState);
-  if (kept.length === 0) return undefined;
-  const exact = conjunctionFor(kept, unwanted, problem);
-  if (exact !== undefined) return exact;
-  for (let count = kept.length >> 1; count > 0; count >>= 1) {
-    const narrower = conjunctionFor(kept.slice(0, count), unwanted, problem);
-    if (narrower !== undefined) return narrower;
+  for (let count = kept.length; count > 0; count >>= 1) {
+    const conjunction = conjunctionFor(kept.slice(0, count), unwanted, problem);
+    if (conjunction !== undefined) return conjunction;
   }
   return undefined;
 }
