@@ -1,7 +1,6 @@
 import type { Effort } from "./check/induction.js";
 import { type Goal, isPremise, isStatePremise } from "./check/obligations.js";
 import { explainUndecided, isExplanationStale, refusedVerdict } from "./explain-undecided.js";
-import { scansSets } from "./find/find-lemmas.js";
 import { BRIEF, LONG, MEDIUM } from "./finite/budget.js";
 import { LemmaStage } from "./lemma-stage.js";
 import type { LassoStage } from "./progress/search/lasso-stage.js";
@@ -19,6 +18,7 @@ import type { Stage } from "./schedule.js";
 import type { SearchStage } from "./search-stage.js";
 import type { OpenQuery } from "./unanswered.js";
 import type { ViolationStage } from "./violation-stage.js";
+import { scansSets } from "./vocabulary/lean.js";
 
 /*
  * The strategy of a proof. A mistake in the order or the budgets can only leave a claim undecided:

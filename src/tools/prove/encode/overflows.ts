@@ -76,7 +76,7 @@ class OverflowFinder {
     readonly sizes: Sizes,
   ) {}
 
-  find(): ReadonlySet<Span> {
+  find(): void {
     const { constants, processes, actions, claims, init, initialisations } = this.model;
     for (const { isSymbolic, value, type } of constants.slice(this.constants.length))
       this.constants.push(isSymbolic ? magnitudeOfType(type) : this.#of(value));
@@ -92,7 +92,6 @@ class OverflowFinder {
       const magnitudes = given.map(({ value }) => greatestIn(this.#of(value)));
       new OverflowFinder(abstract, this.found, magnitudes, this.sizes).find();
     }
-    return this.found;
   }
 
   #visit(statement: Statement): void {

@@ -17,8 +17,6 @@ import { type Lemma, lemmaOfText } from "./lemma.js";
 import { ProofGraph } from "./proof-graph.js";
 import { addLemmas, type Search, strengthen } from "./strengthen.js";
 
-export { scansSets } from "../vocabulary/lean.js";
-
 /** The rest of the time is for finding out which lemmas are inductive by themselves. */
 const SEARCH_SHARE = 0.85;
 /** If the lemmas of this many sizes do not hold for every size, the plain vocabulary lacks something. */

@@ -79,7 +79,6 @@ export class Samples {
 
   #changed(changes: number, from?: Sample): Sample | undefined {
     const { model, start } = this.comparer;
-    const _states = this.#states;
     const slots = [...model.variables.keys()].filter((slot) => !model.proof?.sets?.slots.includes(slot));
     let sample =
       from ?? (this.#parents.size > 0 ? this.random.oneOf(this.random.oneOf([...this.#parents.values()])) : undefined);
