@@ -11,7 +11,6 @@ import { hasPartType } from "../encode/types.js";
 import { asKind } from "../encode/values.js";
 import { orderOf } from "../order/structural-order.js";
 import { add, all, and, boolVariable, le, type Term } from "../terms/term.js";
-import { termOfBound } from "./restrictions.js";
 
 /** A search tries all values of the sets of `--every`, also those that the `assume`s exclude. */
 const MAX_SETS = 2 ** 20;
@@ -57,7 +56,7 @@ export function arbitrarySets(system: System, isNarrow: boolean) {
 function narrowSet(type: Type, system: System): SymbolicValue | undefined {
   if (type.kind !== "set" || type.of.kind !== "range" || !hasSymbolicBound(type)) return undefined;
   const { low, high, lowBound = low, highBound = high } = type.of;
-  const values = times(LISTED_ELEMENTS, (at) => add(termOfBound(lowBound, system), at));
-  const last = termOfBound(highBound, system);
+  const values = times(LISTED_ELEMENTS, (at) => add(system.bound(lowBound), at));
+  const last = system.bound(highBound);
   return setOf(values.map((value) => ({ value, guard: and(boolVariable("has"), le(value, last)) })));
 }

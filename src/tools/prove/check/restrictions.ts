@@ -4,7 +4,6 @@ import { withTree } from "../../../core/language/model.js";
 import { quoteOnOneLine } from "../../../core/language/quote.js";
 import { printAtMost } from "../../../core/model/symbolic-bounds.js";
 import type { System } from "../encode/encode.js";
-import { operators } from "../encode/types.js";
 import { mapInOrder, orderOf } from "../order/structural-order.js";
 import type { EveryRange } from "../result.js";
 import { all, ge, le, oldestFirst, type Term } from "../terms/term.js";
@@ -57,12 +56,7 @@ export function typeRestrictions(system: System, name: string): readonly Restric
   return [atMost(type.lowBound ?? type.low, name, system), ...upper];
 }
 
-export function termOfBound(bound: Bound, system: System): Term {
-  if (typeof bound !== "object") return typeof bound === "number" ? bound : present(system.constants.get(bound));
-  return operators[bound.operator](termOfBound(bound.left, system), termOfBound(bound.right, system));
-}
-
 function atMost(low: Bound, high: Bound, system: System): Restriction {
-  const term = le(termOfBound(low, system), termOfBound(high, system));
+  const term = le(system.bound(low), system.bound(high));
   return { text: printAtMost(low, high), term };
 }

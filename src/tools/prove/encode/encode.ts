@@ -1,5 +1,5 @@
 import { present } from "../../../core/base/present.js";
-import type { Expr, Model, Type } from "../../../core/model/ir.js";
+import type { Bound, Expr, Model, Type } from "../../../core/model/ir.js";
 import type { Value } from "../../../core/model/values/value.js";
 import { orderOf } from "../order/structural-order.js";
 import { all, and, implies, intVariable, le, type Term, type Variable } from "../terms/term.js";
@@ -154,6 +154,10 @@ export class System {
     const { universe } = this.#begin();
     const { value } = arbitraryValue(type, universe);
     return { value, guard: universe.fits(value, type) };
+  }
+
+  bound(bound: Bound): Term {
+    return this.#universe.bound(bound);
   }
 
   equal(left: SymbolicValue, right: SymbolicValue): Term {
