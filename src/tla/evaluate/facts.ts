@@ -64,6 +64,19 @@ export class Analysis extends Summaries {
     return (operators.reduce((all, name) => all | this.#ofName(name, scope).traits, traits) & Trait.primes) !== 0;
   }
 
+  /** Returns the variables of the root module that a term reaches. */
+  variablesOf(term: Term): Set<Declaration> {
+    const variables = new Set<Declaration>();
+    this.addFree(term, variables);
+    return variables;
+  }
+
+  cellsOf(terms: readonly Term[]): Set<Cell> {
+    const cells = new Set<Cell>();
+    for (const term of terms) this.addFree(term, new Set(), cells);
+    return cells;
+  }
+
   /** Adds the variables of the root module that a term reaches, and the cells. */
   addFree({ expr, scope }: Term, variables: Set<Declaration>, cells?: Set<Cell>, seen = new Set<TermBinding>()): void {
     for (const name of this.of(expr).free.keys()) {

@@ -59,8 +59,7 @@ export class LoopGuard {
   /** Expands names as the action does, so that an argument or a `LET` definition is evaluated at most once. */
   #firstGuardOf(term: Term, context: Context, bound: readonly Cell[]): Test {
     const { analysis } = context.run;
-    const used = new Set<Cell>();
-    analysis.addFree(term, new Set(), used);
+    const used = analysis.cellsOf([term]);
     const isGuard = analysis.facts(term).level < this.level && !analysis.hasEffect(term);
     if (isGuard && !bound.some((cell) => used.has(cell))) return truth(term, context);
     const first = is(term, "and") ? term.expr.items[0] : undefined;

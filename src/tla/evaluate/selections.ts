@@ -1,5 +1,5 @@
 import { isSwitchedOff } from "../../core/base/shortcuts.js";
-import type { Binder, Declaration, Expr, Parameter } from "../core.js";
+import type { Binder, Expr, Parameter } from "../core.js";
 import { childrenOf } from "../expressions.js";
 import { type Probe, Selection, ValueSite } from "../memo/index.js";
 import { explicitDomain, fromBoolean, TRUE, type Value } from "../values/index.js";
@@ -25,12 +25,6 @@ const MAX_DEPTH = 8;
 function variableOf(term: Term, context: Context): Probe | undefined {
   const place = placeOf(resolve(term, context), context);
   return place?.state.probes?.[place.index];
-}
-
-function cellsOf(terms: readonly Term[], { run }: Context): Cell[] {
-  const cells = new Set<Cell>();
-  for (const term of terms) run.analysis.addFree(term, new Set<Declaration>(), cells);
-  return [...cells];
 }
 
 /** The conditions on the element in one cell. */
@@ -88,7 +82,8 @@ class Guards {
     const { expr } = term;
     const [own, other] = this.#isLocal(part(term, expr.left), 0) ? [expr.left, expr.right] : [expr.right, expr.left];
     const operand = part(term, other);
-    const usesElement = cellsOf([operand], this.context).some((cell) => this.context.frame.cells.includes(cell));
+    const { run, frame } = this.context;
+    const usesElement = [...run.analysis.cellsOf([operand])].some((cell) => frame.cells.includes(cell));
     if (usesElement || !this.#isLocal(part(term, own), 0) || !this.#isPartOfState(operand)) return false;
     const { span } = other;
     const target: Parameter = { kind: "parameter", name: "operand", arity: 0, span };
@@ -139,7 +134,7 @@ export function selected(binder: Binder, loop: Term, outer: Context, compileGuar
   if (condition !== undefined) guards.add(condition);
   if (variable === undefined || guards.terms.length === inherited) return undefined;
   const { run } = context;
-  const inputs = cellsOf(guards.terms, context).filter((each) => !frame.cells.includes(each));
+  const inputs = [...run.analysis.cellsOf(guards.terms)].filter((each) => !frame.cells.includes(each));
   const passes = all(guards.terms.map((guard, at) => (at < inherited ? truth : compileGuard)(guard, context)));
   const test = (element: Value): boolean => {
     // A guard that tests an infinite set can come here again, and that set does not save this frame.

@@ -95,9 +95,7 @@ function builtUnasked(argument: Term, formula: TermOf<"function">, context: Cont
   const ranges = setsOf(formula.expr.binders).map((set) => lazy(part(formula, set), context));
   const intervals = present(intervalsOfCheapBody(formula, context)).map((each) => deferred(() => lazy(each, context)));
   // An infinite function in a bound name hides its body.
-  const cells = new Set<Cell>();
-  analysis.addFree(argument, new Set(), cells);
-  const inputs = [...cells];
+  const inputs = [...analysis.cellsOf([argument])];
   const isSmall = (): boolean =>
     ranges.reduce((size, set) => size * listedSize(heap, set()), 1) <= MAX_UNASKED &&
     intervals.every((set) => listedSize(heap, set()) <= MAX_UNASKED);

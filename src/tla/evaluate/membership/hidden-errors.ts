@@ -4,7 +4,7 @@ import { armsOf, childrenOf } from "../../expressions.js";
 import { forEach, isExplicit, type Kind, kindOf } from "../../values/index.js";
 import { isSmall, type Pattern, patternOf, patternsOf } from "../binders.js";
 import { lazy } from "../compile.js";
-import { type Cell, type Context, Frame, guarded } from "../context.js";
+import { type Context, Frame, guarded } from "../context.js";
 import { formulaOf } from "../functions.js";
 import { is, part, type Term, type TermOf } from "../scope.js";
 import { isLazy } from "../sets.js";
@@ -85,8 +85,7 @@ function isDefinedByTrial(term: Term, kind: Kind | undefined, { set, cell }: Ele
   const { run } = context;
   const { analysis, heap } = run;
   if (analysis.facts(term).level !== Level.constant || analysis.hasEffect(term)) return false;
-  const cells = new Set<Cell>();
-  analysis.addFree(term, new Set(), cells);
+  const cells = analysis.cellsOf([term]);
   const readsElement = cells.delete(cell);
   if (cells.size > 0 || (readsElement && !(analysis.isFixed(set) && isListed(set, context)))) return false;
   // The condition may guard a costly term against most elements.

@@ -62,8 +62,7 @@ export function withEarlyTests(terms: readonly Term[], context: Context, goal: G
     .flatMap((term) => conjunctsOf(term, context, 0))
     .map((term, at): Conjunct => {
       const test = earlyTest(term, context, goal, sourceOf.size === indices.size);
-      const variables = new Set<Declaration>();
-      analysis.addFree(term, variables);
+      const variables = analysis.variablesOf(term);
       for (const variable of variables) sourceOf.getOrInsert(variable, at + 1);
       const sources = [...variables].map((variable) => sourceOf.get(variable) ?? 0);
       return { term, sources, home: Math.max(0, ...sources), test };
