@@ -67,8 +67,7 @@ export function watchedNative(
 
 /** True if the text of a constant term alone gives its value. Otherwise an image of the state has another one there. */
 export function isClosed({ expr, scope }: Term, { analysis }: Runtime): boolean {
-  const free = [...analysis.of(expr).free.keys()];
-  return scope.module === scope.module.root && free.every(({ kind }) => kind !== "parameter");
+  return !analysis.hasFree(expr, "parameter") && scope.module === scope.module.root;
 }
 
 /** Like `folded`. Each use repeats the events, unless no permutation changes the term or its value. */

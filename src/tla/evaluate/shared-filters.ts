@@ -30,27 +30,19 @@ export function sharedFilter(term: TermOf<"exists">, context: Context, goal: Goa
     expr: { ...expr, body: { kind: "and", items, span: expr.body.span } },
     scope: scope.module.scope,
   });
-  const hasParameters = (each: Expr) => [...analysis.of(each).free.keys()].some(({ kind }) => kind === "parameter");
   const isShared = (guard: Expr): boolean => {
     const alone = withGuards([guard]);
-    if (hasParameters(alone.expr) || goal.arms?.hasIfStatement(guard)) return false;
+    if (analysis.hasFree(alone.expr, "parameter") || goal.arms?.hasIfStatement(guard)) return false;
     const { level, traits, hasCells } = analysis.facts(alone);
     return level === Level.state && isPlain(traits) && !hasCells;
   };
   const set = resolve(part(term, binder.set), context);
   const isOfState = placeOf(set, context) !== undefined || (is(set, "unary") && set.expr.operator === "domain");
-  if (!isOfState || analysis.isFixed(set) || !hasParameters(expr)) return undefined;
-  const guards = expr.body.items.slice(
-    0,
-    Math.max(
-      0,
-      expr.body.items.findIndex((item) => !isShared(item)),
-    ),
-  );
+  if (!isOfState || analysis.isFixed(set) || !analysis.hasFree(expr, "parameter")) return undefined;
+  const firstOwn = expr.body.items.findIndex((item) => !isShared(item));
+  const guards = expr.body.items.slice(0, Math.max(0, firstOwn));
   // For guards that read no state, selections.ts does better.
-  const readsState = guards.some((guard) =>
-    [...analysis.of(guard).free.keys()].some(({ kind }) => kind === "variable"),
-  );
+  const readsState = guards.some((guard) => analysis.hasFree(guard, "variable"));
   if (!readsState || isSwitchedOff("shared-filters")) return undefined;
   const filter = withGuards(guards);
   const compile = (own: Context): Code => {

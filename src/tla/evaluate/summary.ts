@@ -77,6 +77,10 @@ export class Summaries {
     return this.#partsOfCycles.has(expr);
   }
 
+  hasFree(expr: Expr, kind: FreeName["kind"]): boolean {
+    return [...this.of(expr).free.keys()].some((name) => name.kind === kind);
+  }
+
   of(expr: Expr): Summary {
     const known = this.#known.get(expr);
     if (known !== undefined) return known;

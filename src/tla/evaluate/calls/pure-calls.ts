@@ -31,8 +31,8 @@ export const KEYED_LEVELS = 3;
 const worthKeeping = new WeakMap<Definition, boolean>();
 
 function isCostlyAndPure(definition: Definition, { analysis }: Runtime): boolean {
-  const { size, free } = analysis.of(definition.body);
-  if ([...free.keys()].some(({ kind }) => kind === "variable")) return false;
+  const { size } = analysis.of(definition.body);
+  if (analysis.hasFree(definition.body, "variable")) return false;
   const reached = [...reachedFrom([definition.body])];
   const loops = reached.reduce((sum, expr) => sum + loopsOf(expr, analysis), 0);
   return loops >= MIN_LOOPS || (loops > 0 && size >= MIN_SIZE);
