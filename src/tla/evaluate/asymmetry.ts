@@ -2,8 +2,9 @@ import type { Span } from "../../core/base/source.js";
 import { catchFault } from "../../core/contracts/transition-system.js";
 import type { ExprNode } from "../core.js";
 import type { Native } from "../library/index.js";
+import { isPlainFunction } from "../values/drafts.js";
 import { domainOf, type Heap, indexIn, isStorable, UNSET, type Value, valueAt } from "../values/index.js";
-import { FUNCTION, HAS_LAZY, INHERITED, INTERVAL, TAG } from "../values/nodes.js";
+import { INHERITED, INTERVAL, TAG } from "../values/nodes.js";
 import type { Code, Runtime } from "./context.js";
 import type { Term } from "./scope.js";
 
@@ -91,8 +92,7 @@ export function watchedConstant(term: Term, code: Code, run: Runtime, watch: Asy
 
 /** Returns the field of a finite record, or `UNSET` if there is none. */
 export function fieldOf(heap: Heap, record: Value, name: Value): Value {
-  const index =
-    (heap.header(record) & (TAG | HAS_LAZY)) === FUNCTION ? indexIn(heap, domainOf(heap, record), name) : -1;
+  const index = isPlainFunction(heap, record) ? indexIn(heap, domainOf(heap, record), name) : -1;
   return index < 0 ? UNSET : valueAt(heap, record, index);
 }
 
