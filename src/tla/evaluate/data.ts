@@ -1,3 +1,4 @@
+import { closureOf } from "../../core/base/closure.js";
 import type { DataHost, Expr, ExprNode, Named, Spec } from "../core.js";
 import { bodyOf, reachedBy } from "../expressions.js";
 import { DataStore, type Native, nativeOf } from "../library/index.js";
@@ -37,8 +38,7 @@ export function isWriting(spec: Spec): boolean {
 
 /** True for `IOEnv`, also under another name. */
 export function isEnvironment(expr: Expr): boolean {
-  const seen = new Set([expr]);
-  for (const each of seen) seen.add(each.kind === "instance" ? each.body : (bodyOf(each) ?? each));
+  const seen = closureOf([expr], (each) => [each.kind === "instance" ? each.body : (bodyOf(each) ?? each)]);
   return [...seen].some((each) => accessOf(each) === "environment");
 }
 

@@ -1,4 +1,5 @@
 import { withCause } from "../../core/base/cause.js";
+import { closureOf } from "../../core/base/closure.js";
 import { type Diagnostic, error, isError, joinCode, suggestionHint } from "../../core/base/diagnostic.js";
 import { limits } from "../../core/base/limits.js";
 import type { PlusCalChoice, PlusCalUsed } from "../../core/base/pluscal.js";
@@ -173,8 +174,7 @@ export class Loader {
 
   /** Returns the errors about a PlusCal algorithm without a translation, in a module or one that it extends. */
   untranslatedIn(module: Module): readonly Diagnostic[] | undefined {
-    const all = new Set([module]);
-    for (const each of all) for (const base of each.extended) all.add(base);
+    const all = closureOf([module], (each) => each.extended);
     return [...all].map((each) => this.#parsed.get(each)?.untranslated).find((each) => each !== undefined);
   }
 

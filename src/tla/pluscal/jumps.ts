@@ -2,6 +2,8 @@
  * The translator turns the jump at the end of each step into assignments to `pc` and `stack`. It copies the statements
  * that follow a label or start a loop, but changes the blocks of `if`, `either` and `with` in place.
  */
+
+import { closureOf } from "../../core/base/closure.js";
 import type { Span } from "../../core/base/source.js";
 import { placeOf } from "./errors.js";
 import { formulaOf, substitute } from "./formulas.js";
@@ -66,9 +68,8 @@ export function findReentrant(procedures: readonly Routine[]): ReadonlySet<Routi
     procedures.map(({ name, body }) => [name, allStatements(body).filter(({ kind }) => kind.startsWith("call"))]),
   );
   const isReentrant = ({ name: own }: Routine): boolean => {
-    const reached = new Set(calls.get(own)?.flatMap(({ kind, name }) => (kind === "callReturn" ? [] : [name])));
-    for (const each of reached) for (const { name } of calls.get(each) ?? []) reached.add(name);
-    return reached.has(own);
+    const called = calls.get(own)?.flatMap(({ kind, name }) => (kind === "callReturn" ? [] : [name])) ?? [];
+    return closureOf(called, (each) => calls.get(each)?.map(({ name }) => name)).has(own);
   };
   return new Set(procedures.filter(isReentrant));
 }

@@ -1,4 +1,6 @@
 /* The names that the translator changes, and the procedures that each process can reach. */
+
+import { closureOf } from "../../core/base/closure.js";
 import { formulaOf, substitute } from "./formulas.js";
 import { allStatements, controlOf, type Formula, type Named, type Program, type Routine, Unreadable } from "./tree.js";
 
@@ -127,8 +129,7 @@ export function closeCalls({ procedures, threads }: Program): void {
   if (threads[0]?.kind === "main") return;
   const direct = new Map(procedures.map(({ name, mentions }) => [name, mentions.calls]));
   for (const { mentions } of procedures) {
-    const reached = new Set(mentions.calls);
-    for (const name of reached) for (const next of direct.get(name) ?? []) reached.add(next);
+    const reached = closureOf(mentions.calls, (name) => direct.get(name));
     mentions.calls = [...direct.keys()].filter((name) => reached.has(name));
   }
   const closed = new Map(procedures.map(({ name, mentions }) => [name, mentions.calls]));

@@ -1,5 +1,6 @@
 /* A statement reads the values that its step has assigned, but a definition reads those from before the step. */
 
+import { closureOf } from "../../core/base/closure.js";
 import type { OldValueNote } from "../../core/base/pluscal.js";
 import { isInside, type Span } from "../../core/base/source.js";
 import { parseModules } from "../syntax/parse.js";
@@ -33,8 +34,7 @@ export class OldValues {
   read(formula: Formula, assigned: ReadonlySet<string>): void {
     if (assigned.size === 0) return;
     for (const { text: name, span } of unprimedWords(formula).filter(({ text }) => this.#reads.has(text))) {
-      const reads = new Set(this.#reads.get(name));
-      for (const each of reads) for (const inner of this.#reads.get(each) ?? []) reads.add(inner);
+      const reads = closureOf(this.#reads.get(name) ?? [], (each) => this.#reads.get(each));
       const variable = this.#globals.find((each) => assigned.has(each) && reads.has(each));
       if (variable === undefined || span === undefined) continue;
       const message = `${name} reads ${variable} from before this step assigned it; for the new value, pass it in`;

@@ -1,4 +1,6 @@
 /* Finds the wait loops of a PlusCal algorithm, as features/doubts/busy-waits/steps/busy-waits.ts defines them. */
+
+import { closureOf } from "../../../../core/base/closure.js";
 import { hasLastingCycle } from "../../../../core/base/cycles.js";
 import { present } from "../../../../core/base/present.js";
 import type { Declaration, Spec } from "../../../../tla/core.js";
@@ -100,12 +102,11 @@ export function loopsOf(edges: readonly Edge[], shared: readonly Declaration[], 
     const hasExit = inside.some((edge) => !isInside(edge.to) && !hasOnlyConstantTests(edge));
     if (!hasExit || !code.some(usesShared)) return [];
     const idle = inside.filter((edge) => isInside(edge.to) && !isProgress(edge, code));
-    const reached = new Set(idle.filter(({ from }) => from === first));
-    for (const { to } of reached) for (const edge of idle) if (edge.from === to) reached.add(edge);
+    const idleFrom = (label: number): Edge[] => idle.filter(({ from }) => from === label);
+    const reached = closureOf(idleFrom(first), ({ to }) => idleFrom(to));
 
     const cycleOf = (among: readonly Edge[]): readonly Edge[] => {
-      const labels = new Set([first]);
-      for (const label of labels) for (const { from, to } of among) if (to === label) labels.add(from);
+      const labels = closureOf([first], (label) => among.filter(({ to }) => to === label).map(({ from }) => from));
       return among.filter(({ from }) => labels.has(from));
     };
     const kindOf = (body: readonly Edge[]): LoopKind => {

@@ -1,3 +1,4 @@
+import { closureOf } from "../../../../core/base/closure.js";
 import { present } from "../../../../core/base/present.js";
 import { hasArm, type Taken, type UntakenArm } from "../../../../core/contracts/arms.js";
 import type { Expr } from "../../../../tla/core.js";
@@ -35,12 +36,11 @@ export function findUntakenArms(model: TlaModel, taken: Taken): readonly Untaken
       if (!idle.has(machine.transitions[instance.transition]?.name ?? "")) walk.visitInstance(instance);
     return machine.transitions.filter(({ name }) => idle.has(name) && walk.switchedOff.excuseOf(name) === "size");
   });
-  const { found, guards } = walk;
-  for (const guard of guards) for (const inner of formulasIn(guard)) guards.add(inner);
+  const guards = closureOf(walk.guards, formulasIn);
   const next = machine.instances[0]?.path[0] ?? "Next";
   return [
     ...small.map(({ name, span }) => ({ name: next, phrase: `${name} with these constants`, span })),
-    ...[...found.values()].flatMap(({ fork, ...arm }) => (guards.has(fork) ? [] : [arm])),
+    ...[...walk.found.values()].flatMap(({ fork, ...arm }) => (guards.has(fork) ? [] : [arm])),
   ];
 }
 
