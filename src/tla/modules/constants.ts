@@ -47,13 +47,9 @@ export class Constants {
   ) {}
 
   bind(entries: readonly ast.ConfigConstant[], given: readonly Given[], configSpan: Span): void {
-    const groups = new Map<string, ast.ConfigConstant[]>();
     const onCommandLine = new Set(given.map(({ name }) => name.text));
-    for (const entry of entries) {
-      if (entry.module === undefined && onCommandLine.has(entry.name.text)) continue;
-      const key = `${entry.module?.text ?? ""} ${entry.name.text}`;
-      groups.getOrInsert(key, []).push(entry);
-    }
+    const effective = entries.filter(({ module, name }) => module !== undefined || !onCommandLine.has(name.text));
+    const groups = Map.groupBy(effective, ({ module, name }) => `${module?.text ?? ""} ${name.text}`);
     for (const group of groups.values()) this.#bindGroup(group, groups);
     for (const each of given) this.#bindGiven(each);
     this.#reportMissing(configSpan);
@@ -112,7 +108,7 @@ export class Constants {
       const whole = written ? `${message} of \`${module.name}\`` : message;
       if (code === codes.noEffect && !isModelValue) this.#reportDropped(name.text, name.span, whole, hint);
       else problems.report(code, name.span, whole, { hint });
-    } else if (entry.kind === "override") this.#reportUnknown(code, name, module.name, module.names);
+    } else if (entry.kind === "override") this.#reportUnknown(code, name, module);
     else if (!isModelValue) this.#unknown.push({ ...name, module, arity: entry.operands.length });
     return undefined;
   }
@@ -132,7 +128,7 @@ export class Constants {
       const isLikeNone = !this.#hintAtHome(text, () => true) && suggest(text, module.names.keys()) === undefined;
       if (hint !== undefined) this.#reportDropped(text, span, describeUnknown(text, module.name), hint);
       else if (isLikeNone && module === this.context.module) left.push(name);
-      else this.#reportUnknown(codes.noEffect, name, module.name, module.names);
+      else this.#reportUnknown(codes.noEffect, name, module);
     }
     const [first] = left;
     const texts = left.map(({ text }) => text);
@@ -165,14 +161,14 @@ export class Constants {
     return home && `to replace the definition in \`${home.name}\`, write \`${text} <- [${home.name}] …\``;
   }
 
-  #reportUnknown(code: string, { text, span }: ast.Name, owner: string, names: ReadonlyMap<string, Entry>): void {
+  #reportUnknown(code: string, { text, span }: ast.Name, owner: Context["module"]): void {
     const { loader, problems, module } = this.context;
     const untranslated = code === codes.constant ? loader.untranslatedIn(module) : undefined;
     if (untranslated !== undefined) problems.addAll(untranslated);
     else {
-      problems.report(code, span, describeUnknown(text, owner), () => {
+      problems.report(code, span, describeUnknown(text, owner.name), () => {
         const elsewhere = this.#hintAtHome(text, ({ kind }) => kind === "definition");
-        return { hint: elsewhere ?? suggestionHint(text, names.keys()) };
+        return { hint: elsewhere ?? suggestionHint(text, owner.names.keys()) };
       });
     }
   }
@@ -195,7 +191,7 @@ export class Constants {
     }
     const other = module.names.get(text);
     if (other === undefined) {
-      this.#reportUnknown(codes.constant, entry.definition, module.name, module.names);
+      this.#reportUnknown(codes.constant, entry.definition, module);
       return undefined;
     }
     if (other.kind !== "definition" && other.kind !== "constant") {
@@ -249,7 +245,7 @@ export class Constants {
     const target = module.names.get(name.text);
     this.#failed.add(name.text);
     if (target?.kind !== "constant" && target?.kind !== "definition") {
-      this.#reportUnknown(codes.constant, name, module.name, module.names);
+      this.#reportUnknown(codes.constant, name, module);
     } else if (arityOf(target) > 0) {
       problems.report(codes.constant, name.span, `${quote(name.text)} is an operator, but \`--const\` gives a value`, {
         hint: `replace it in the configuration: \`${name.text} <- Definition\``,

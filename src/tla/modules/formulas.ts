@@ -34,7 +34,7 @@ function theoremsOf(loader: Loader, module: Module): readonly Expr[] {
   return module.syntax.units.flatMap((unit) => {
     if (unit.kind !== "theorem" || unit.body === undefined) return [];
     const problems = new Problems();
-    const expr = resolve({ ...contextOf(loader, module, problems), labels: new Set(), isQuiet: true }, unit.body);
+    const expr = resolve({ ...contextOf(loader, module, problems), isQuiet: true }, unit.body);
     return problems.hasError ? [] : expr;
   });
 }

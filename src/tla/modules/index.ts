@@ -112,7 +112,7 @@ export function resolveQuery(
   const problems = new Problems();
   const start = spec.source.nextStart;
   const { expression, diagnostics } = parseExpression(text, start);
-  for (const diagnostic of diagnostics) problems.add(diagnostic);
+  problems.addAll(diagnostics);
   const fallback: Context["fallback"] = (name) => (modelValues.has(name.text) ? modelValueOf(name) : undefined);
   const expr = guarded(problems, start, () => {
     const resolved = expression && resolve({ ...contextOf(loader, root, problems), fallback }, expression);
@@ -148,7 +148,7 @@ function load(loader: Loader, options: LoadOptions): Spec | undefined {
   const configFile = { name: options.config.name, text: options.config.text };
   const start = files.add(configFile, true);
   const { config, interned, diagnostics } = parseConfig(configFile.text, start);
-  for (const diagnostic of diagnostics) problems.add(diagnostic);
+  problems.addAll(diagnostics);
   const root = loader.loadRoot();
   if (root === undefined) return undefined;
   const context = contextOf(loader, root, problems);
@@ -225,7 +225,7 @@ function resolveGiven(
   const { loader, module, problems } = context;
   const start = loader.files.add({ name: "--const", text: `${text}=${value}` }, false);
   const { expression, interned, diagnostics } = parseExpression(value, start + text.length + 1);
-  for (const diagnostic of diagnostics) problems.add(diagnostic);
+  problems.addAll(diagnostics);
   const fallback: Context["fallback"] = (name, arity) => {
     if (arity > 0) return loader.library("Integers")?.definitions.find((each) => each.name === name.text);
     if (hasDefaultConfig && /^(true|false)$/i.test(name.text)) {

@@ -243,7 +243,7 @@ export class Loader {
       this.problems.addAll(
         isParsed ? this.#noteUnreadTranslation(file.name, algorithm, modules) : algorithm.diagnostics,
       );
-    for (const diagnostic of diagnostics) this.problems.add(diagnostic);
+    this.problems.addAll(diagnostics);
     if (!isParsed) return undefined;
     const all = modules.map((syntax, index): Parsed => {
       const untranslated = index === 0 ? algorithm?.untranslated : undefined;
