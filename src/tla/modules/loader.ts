@@ -3,6 +3,7 @@ import { closureOf } from "../../core/base/closure.js";
 import { type Diagnostic, error, isError, joinCode, suggestionHint } from "../../core/base/diagnostic.js";
 import { limits } from "../../core/base/limits.js";
 import type { PlusCalChoice, PlusCalUsed } from "../../core/base/pluscal.js";
+import { present } from "../../core/base/present.js";
 import type { Span } from "../../core/base/source.js";
 import { MAX_FILES } from "../../core/base/sources/import-graph.js";
 import type { Definition, Expr, Instance, SpecInput } from "../core.js";
@@ -237,7 +238,7 @@ export class Loader {
     }
     const text = algorithm?.copy ?? file.text;
     const start = algorithm?.copy === undefined ? fileStart : this.files.add({ name: file.name, text }, false);
-    const { modules, unparsed, interned, internedByModule, diagnostics } = parseModules(text, start);
+    const { modules, unparsed, internedByModule, diagnostics } = parseModules(text, start);
     const isParsed = !diagnostics.some(isError);
     if (algorithm !== undefined)
       this.problems.addAll(
@@ -247,7 +248,7 @@ export class Loader {
     if (!isParsed) return undefined;
     const all = modules.map((syntax, index): Parsed => {
       const untranslated = index === 0 ? algorithm?.untranslated : undefined;
-      return { syntax, interned: internedByModule[index] ?? interned, untranslated, isBuiltIn };
+      return { syntax, interned: present(internedByModule[index]), untranslated, isBuiltIn };
     });
     for (const { name, error } of unparsed) this.#unparsed.set(name, error);
     const main = all.find(({ syntax }) => syntax.name.text === expected) ?? all[0];

@@ -163,8 +163,6 @@ export interface ParsedModules {
   /** The modules at the top of the file, in order. Empty if there is an error. */
   readonly modules: readonly Module[];
   readonly unparsed: readonly UnparsedModule[];
-  /** That of the first module. */
-  readonly interned: Interned;
   /** That of each of `modules`. TLC reads a later module of a file only if it is needed. */
   readonly internedByModule: readonly Interned[];
   /** At most one error, and warnings. */

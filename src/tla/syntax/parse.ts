@@ -31,9 +31,7 @@ export function parseModules(text: string, start: number): ParsedModules {
     if (header === null) throw missingHeader(text, start);
     read(header.index);
   });
-  if (first instanceof Refusal) {
-    return { modules, unparsed, interned: NOTHING, internedByModule, diagnostics: [first.diagnostic] };
-  }
+  if (first instanceof Refusal) return { modules, unparsed, internedByModule, diagnostics: [first.diagnostic] };
   for (
     let header = headers.exec(text);
     header !== null && unparsed.length < MAX_UNPARSED;
@@ -43,8 +41,7 @@ export function parseModules(text: string, start: number): ParsedModules {
     const later = attempt(() => read(index));
     if (later instanceof Refusal) unparsed.push({ name, error: later.diagnostic });
   }
-  const interned = internedByModule[0] ?? NOTHING;
-  return { modules, unparsed, interned, internedByModule, diagnostics: warnings };
+  return { modules, unparsed, internedByModule, diagnostics: warnings };
 }
 
 /** Each module with an error may be read to the end of the file, so their number is bounded. */

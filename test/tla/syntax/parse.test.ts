@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { present } from "../../../src/core/base/present.js";
 import { parseConfig } from "../../../src/tla/syntax/config.js";
 import { parseExpression, parseModules } from "../../../src/tla/syntax/parse.js";
 import { inModule, outline, outlineOf } from "./outline.js";
@@ -84,7 +85,9 @@ describe("modules", () => {
   });
 
   test("tokens and strings are listed in the order in which TLC interns them", () => {
-    const { interned } = parseModules(inModule('(* c *) z == <<"y", 7, {"b" : a \\in {"x"}}, "y">>'), 0);
+    const interned = present(
+      parseModules(inModule('(* c *) z == <<"y", 7, {"b" : a \\in {"x"}}, "y">>'), 0).internedByModule[0],
+    );
     expect(interned.tokens.filter((token) => /^\w+$/.test(token))).toEqual(["M", "z", "7", "a"]);
     expect(interned.strings).toEqual(["y", "x", "b"]);
   });
