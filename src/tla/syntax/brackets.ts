@@ -14,21 +14,18 @@ export function parseBraces(cursor: Cursor): Expression {
   const items = cursor.list(parseExpression);
   const [head] = items;
   if (head === undefined || items.length > 1 || !cursor.accept(":")) {
-    cursor.expect("}", opening);
-    return { kind: "set", items, span: cursor.from(opening) };
+    return { kind: "set", items, span: cursor.close("}", opening) };
   }
   const bound = isBound ? asBound(head) : undefined;
   if (bound !== undefined) {
     const body = parseExpression(cursor);
-    cursor.expect("}", opening);
-    return { kind: "filter", bound, body, span: cursor.from(opening) };
+    return { kind: "filter", bound, body, span: cursor.close("}", opening) };
   }
   // TLC interns the strings of the bounds before those of the body.
   const stringsOfBody = cursor.strings.splice(stringsBefore);
   const bounds = cursor.list(parseBound);
   for (const string of stringsOfBody) cursor.strings.push(string);
-  cursor.expect("}", opening);
-  return { kind: "map", bounds, body: head, span: cursor.from(opening) };
+  return { kind: "map", bounds, body: head, span: cursor.close("}", opening) };
 }
 
 /** Reads the expression `x \in S` or `<<x, y>> \in S` as a bound. */
@@ -53,15 +50,13 @@ export function parseBrackets(cursor: Cursor): Expression {
   const separator = cursor.peek(1).kind;
   if ((separator === "|->" || separator === ":") && isWord(cursor.token)) {
     const fields = cursor.list(() => parseField(cursor, separator));
-    cursor.expect("]", opening);
-    return { kind: separator === ":" ? "records" : "record", fields, span: cursor.from(opening) };
+    return { kind: separator === ":" ? "records" : "record", fields, span: cursor.close("]", opening) };
   }
   if (isBoundAhead(cursor)) {
     const bounds = cursor.list(parseBound);
     cursor.expect("|->", opening);
     const body = parseExpression(cursor);
-    cursor.expect("]", opening);
-    return { kind: "function", bounds, body, span: cursor.from(opening) };
+    return { kind: "function", bounds, body, span: cursor.close("]", opening) };
   }
   const head = parseExpression(cursor);
   if (cursor.accept("->")) {
@@ -69,13 +64,11 @@ export function parseBrackets(cursor: Cursor): Expression {
     if (cursor.at(",")) {
       throw syntaxError(cursor.token, "expected `]`, found `,`", { hint: "write a record as `[a |-> 1, b |-> 2]`" });
     }
-    cursor.expect("]", opening);
-    return { kind: "functions", domain: head, range, span: cursor.from(opening) };
+    return { kind: "functions", domain: head, range, span: cursor.close("]", opening) };
   }
   if (cursor.accept("EXCEPT")) {
     const updates = cursor.list(parseUpdate);
-    cursor.expect("]", opening);
-    return { kind: "except", target: head, updates, span: cursor.from(opening) };
+    return { kind: "except", target: head, updates, span: cursor.close("]", opening) };
   }
   if (cursor.accept("]_")) return parseAction(cursor, opening, head);
   if (!cursor.at("]") && !cursor.at(",")) throw unexpected(cursor, "`->`, `EXCEPT` or `]_`", opening);
@@ -118,8 +111,7 @@ export function parseTuple(cursor: Cursor): Expression {
   const items = cursor.at(">>") ? [] : cursor.list(parseExpression);
   if (items.length === 1 && items[0] !== undefined && cursor.accept(">>_"))
     return parseAction(cursor, opening, items[0]);
-  cursor.expect(">>", opening);
-  return { kind: "tuple", items, span: cursor.from(opening) };
+  return { kind: "tuple", items, span: cursor.close(">>", opening) };
 }
 
 function parseAction(cursor: Cursor, opening: Token, action: Expression): Expression {

@@ -63,6 +63,12 @@ export class Cursor {
     return this.next();
   }
 
+  /** Expects a closing bracket, and returns the span of the pair. */
+  close(kind: string, opening: Token): Span {
+    this.expect(kind, opening);
+    return this.from(opening);
+  }
+
   name(): Name {
     return nameOf(this.expect("name"));
   }
@@ -76,6 +82,14 @@ export class Cursor {
   list<Item>(item: (cursor: Cursor) => Item): Item[] {
     const items = [item(this)];
     while (this.accept(",")) items.push(item(this));
+    return items;
+  }
+
+  /** Reads the next token as an opening bracket, then a list, and then `closing`. */
+  enclosed<Item>(item: (cursor: Cursor) => Item, closing: string): Item[] {
+    const opening = this.next();
+    const items = this.list(item);
+    this.expect(closing, opening);
     return items;
   }
 

@@ -18,9 +18,7 @@ export function parseDefinition(cursor: Cursor, first: Token = cursor.token): De
   const isLocal = first.kind === "LOCAL";
   if (cursor.at("name") && cursor.peek(1).kind === "[") {
     const name = cursor.name();
-    const opening = cursor.next();
-    const bounds = cursor.list(parseBound);
-    cursor.expect("]", opening);
+    const bounds = cursor.enclosed(parseBound, "]");
     cursor.expect("==");
     return { kind: "function", isLocal, name, bounds, body: parseExpression(cursor), span: cursor.from(first) };
   }
@@ -42,11 +40,7 @@ function parseHead(cursor: Cursor): { readonly name: Name; readonly parameters: 
   if (INFIX.has(kind) && cursor.peek(2).kind === "==") {
     return { name: nameOf(cursor.next()), parameters: [left, parameter()] };
   }
-  if (kind !== "(") return { name: left.name, parameters: [] };
-  const opening = cursor.next();
-  const parameters = cursor.list(parseDeclaration);
-  cursor.expect(")", opening);
-  return { name: left.name, parameters };
+  return { name: left.name, parameters: kind === "(" ? cursor.enclosed(parseDeclaration, ")") : [] };
 }
 
 /** Reads `x`, `F(_, _)`, `_ + _`, `-. _` or `_ ^+`. */
@@ -65,10 +59,7 @@ export function parseDeclaration(cursor: Cursor): Declaration {
   }
   const name = cursor.name();
   if (!cursor.at("(")) return { name, arity: 0 };
-  const opening = cursor.next();
-  const arity = cursor.list(() => cursor.expect("_")).length;
-  cursor.expect(")", opening);
-  return { name, arity };
+  return { name, arity: cursor.enclosed(() => cursor.expect("_"), ")").length };
 }
 
 export function parseRecursive(cursor: Cursor): Recursive {
