@@ -32,11 +32,10 @@ const NUMBER_SETS: Readonly<Record<string, string>> = { ℕ: "Nat", ℤ: "Int", 
 const ESCAPES: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", f: "\f", "\\": "\\", '"': '"' };
 
 /** The spellings by their first character, longest first. */
-const SYMBOLS = new Map<string, string[]>();
-for (const spelling of [...SPELLINGS.keys()].sort((one, other) => other.length - one.length)) {
-  const first = spelling.charAt(0);
-  SYMBOLS.set(first, [...(SYMBOLS.get(first) ?? []), spelling]);
-}
+const SYMBOLS = Map.groupBy(
+  [...SPELLINGS.keys()].sort((one, other) => other.length - one.length),
+  (spelling) => spelling.charAt(0),
+);
 
 /**
  * Returns the tokens from the offset `from` of a text, up to its end or the `====` that closes the outermost module.

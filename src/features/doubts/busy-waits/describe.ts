@@ -97,7 +97,7 @@ function describeLoops(loops: ReadonlyMap<string, readonly TraceStep[]>): string
   for (const [actor, steps] of loops) {
     const labels = new Set(steps.flatMap((step) => (step.process ?? step.written ?? step).from ?? []));
     const place = listSome([...labels].sort().map((label) => `\`${label}\``));
-    byPlace.set(place, [...(byPlace.get(place) ?? []), actor]);
+    byPlace.getOrInsert(place, []).push(actor);
   }
   const clauses = [...byPlace].map(([place, actors]) => {
     const ending = actors.length === 1 ? "s" : "";

@@ -62,9 +62,7 @@ function readRows(file: DataFile, columns: readonly Value[], delimiter: string):
 }
 
 function countLines(text: string): number {
-  let count = 0;
-  for (const _ of linesOf(text)) count++;
-  return count;
+  return linesOf(text).reduce((count) => count + 1, 0);
 }
 
 export const CSV: LibraryModule = {
