@@ -2,16 +2,13 @@ import type { FaultKind } from "../../core/contracts/transition-system.js";
 
 /** An error of the spec in an operation on values. The evaluator adds the place. */
 export class ValueError extends Error {
-  readonly hint?: string;
-
   constructor(
     readonly kind: FaultKind,
     message: string,
-    hint?: string,
+    readonly hint?: string,
   ) {
     super(message);
     this.name = "ValueError";
-    if (hint !== undefined) this.hint = hint;
   }
 }
 
