@@ -16,8 +16,6 @@ import { allStatements, type Program, type Routine, Unreadable } from "./tree.js
 import { KEYWORD } from "./words.js";
 import { Writer } from "./writer.js";
 
-export type TranslateOptions = PlusCalOptions;
-
 const LINE_WIDTH = 78;
 const TAB_WIDTH = 8;
 
@@ -33,7 +31,7 @@ export interface Translation extends Pick<Program, "corrections">, Pick<ReadProg
   /** The `chksum(pcal)` in files of earlier releases, which counted the calls in macros. */
   readonly formerChecksum: string;
   /** The options that were given, with those in the file. */
-  readonly options: TranslateOptions;
+  readonly options: PlusCalOptions;
 }
 
 export interface Translated {
@@ -43,7 +41,7 @@ export interface Translated {
 }
 
 /** `text` is the whole file, and `start` its offset, which is added to all spans in the algorithm. */
-export function translate(text: string, start: number, options: TranslateOptions = {}): Translated {
+export function translate(text: string, start: number, options: PlusCalOptions = {}): Translated {
   const keyword = KEYWORD.exec(text);
   if (keyword === null) return { translation: undefined, diagnostics: [] };
   try {
@@ -58,7 +56,7 @@ export function translate(text: string, start: number, options: TranslateOptions
 }
 
 /** `pcal.trans` ignores a `lineWidth` in the file. */
-function translateProgram(read: ReadProgram, text: string, start: number, given: TranslateOptions): Translation {
+function translateProgram(read: ReadProgram, text: string, start: number, given: PlusCalOptions): Translation {
   const { program, options, addedLabels, isFair } = read;
   const out = new Writer(given.lineWidth ?? LINE_WIDTH);
   const placeOf = placesIn(text, start);

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { type TranslateOptions, translate } from "../../../src/tla/pluscal/translate.js";
+import type { PlusCalOptions } from "../../../src/tla/pluscal/options.js";
+import { translate } from "../../../src/tla/pluscal/translate.js";
 import { inModule } from "../syntax/outline.js";
 
 function read(name: string): string {
@@ -14,7 +15,7 @@ function translated(algorithm: string): string {
 }
 
 // `pcal.trans` wrote these checksums. `scripts/compare-with-pcal.mjs` shows the line that differs.
-test.each<[string, TranslateOptions, string, string]>([
+test.each<[string, PlusCalOptions, string, string]>([
   ["Depot", {}, "471085c2", "3ae2f5fa"],
   ["Halve", {}, "d04a597c", "b98469a3"],
   ["Ferry", {}, "a1549777", "10ee649d"],
