@@ -251,22 +251,14 @@ export class Reader {
     const name = /^"\w+"$/.test(words.peek()) ? this.#target() : this.#name().name;
     if (["Done", "Error", ...STATEMENTS, ...AFTER_SEQUENCE].includes(name))
       refuse(misplaced(span, `\`${name}\` cannot be a label`, "PlusCal reserves this name: choose another"));
-    if (this.#open.includes("macro"))
-      refuse(
-        misplaced(
-          span,
-          "a macro cannot contain a label",
-          "make the macro a procedure. If the real operation is atomic, label only the call",
-        ),
-      );
-    if (this.#open.includes("with"))
-      refuse(
-        misplaced(
-          span,
-          "a `with` cannot contain a label",
-          "keep the bound value in a variable, and end the `with` here",
-        ),
-      );
+    if (this.#open.includes("macro")) {
+      const hint = "make the macro a procedure. If the real operation is atomic, label only the call";
+      refuse(misplaced(span, "a macro cannot contain a label", hint));
+    }
+    if (this.#open.includes("with")) {
+      const hint = "keep the bound value in a variable, and end the `with` here";
+      refuse(misplaced(span, "a `with` cannot contain a label", hint));
+    }
     words.next();
     if (words.accept("+")) this.#mentions.plusLabels.push(name);
     else if (words.accept("-")) this.#mentions.minusLabels.push(name);
