@@ -19,6 +19,7 @@ import {
   type Value,
   valuesOf,
 } from "../values/index.js";
+import { SMALLER_CONSTANTS } from "../values/value-error.js";
 
 /* Checks and conversions of the arguments of native operators. */
 
@@ -67,8 +68,7 @@ export function recordOf(h: Heap, fields: Readonly<Record<string, Value>>): Valu
 export function requireRoom(operator: string, size: number): void {
   if (size <= MAX_SET_SIZE) return;
   const most = MAX_SET_SIZE.toLocaleString("en-US");
-  const hint = "check the spec with smaller constants, which can miss a bug that needs larger ones";
-  throw new TooLargeValue(`\`${operator}\` yields more than ${most} elements, too many to build`, hint);
+  throw new TooLargeValue(`\`${operator}\` yields more than ${most} elements, too many to build`, SMALLER_CONSTANTS);
 }
 
 /** Returns the results of `build` for all arrangements of the items, in lexicographic order. */

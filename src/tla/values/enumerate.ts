@@ -27,7 +27,7 @@ import { expected, fromInteger } from "./scalars.js";
 import { contains } from "./set-operations.js";
 import { elementAt, elementsOf, setOf, sizeOf, sortedSetOf } from "./sets.js";
 import { brief } from "./show.js";
-import { TooLargeValue, ValueError } from "./value-error.js";
+import { SMALLER_CONSTANTS, TooLargeValue, ValueError } from "./value-error.js";
 
 /** Returns false to end the enumeration. */
 type Visitor = (element: Value) => boolean;
@@ -144,7 +144,7 @@ export function partsOfUnion(h: Heap, set: Value): Value[] {
 function tooLarge(h: Heap, set: Value): ValueError {
   return new TooLargeValue(
     `the set ${brief(h, set)} has more than ${MAX_SET_SIZE.toLocaleString("en-US")} elements, too many to build`,
-    "check the spec with smaller constants, which can miss a bug that needs larger ones",
+    SMALLER_CONSTANTS,
   );
 }
 

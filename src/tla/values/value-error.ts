@@ -12,6 +12,8 @@ export class ValueError extends Error {
   }
 }
 
+export const SMALLER_CONSTANTS = "check the spec with smaller constants, which can miss a bug that needs larger ones";
+
 /** A finite value exceeds a limit of Everystep. See `Fault.isAtLimit`. */
 export class TooLargeValue extends ValueError {
   constructor(message: string, hint?: string) {
