@@ -3,18 +3,10 @@ import type { Engine } from "../core/contracts/engine.js";
 import { findingOn } from "../core/contracts/finding.js";
 import { FEW_ORDERS } from "../core/contracts/history.js";
 import { dataFilesMember, languageMember, type Outline } from "../core/contracts/outline.js";
-import type { SymmetryUsed } from "../core/contracts/reduction.js";
 import type { Remark } from "../core/contracts/remark.js";
-import type { Searched, UnforcedCheck } from "../core/contracts/remarks/doubt.js";
+import type { Searched } from "../core/contracts/remarks/doubt.js";
 import type { Gap } from "../core/contracts/remarks/gap.js";
-import {
-  type CheckResult,
-  type ClaimResult,
-  type Cut,
-  type EngineUsed,
-  type FaultResult,
-  listSelected,
-} from "../core/contracts/result.js";
+import { type CheckResult, type ClaimResult, type FaultResult, listSelected } from "../core/contracts/result.js";
 import type { PathState } from "../core/search/path.js";
 import { claimResults } from "../core/verdict/claim-outcome.js";
 import { pathToFault } from "../core/verdict/confirm.js";
@@ -24,45 +16,31 @@ import { withDoubtsOnSearch } from "./ask-doubts.js";
 import { withAssumed } from "./outcome/assumed.js";
 import type { SearchResult } from "./outcome/search-result.js";
 import type { FailureChoices } from "./point-of-no-return.js";
-import type { TemporalOutcomes } from "./temporal/claims.js";
+import type { DecidedCheck } from "./running/plan.js";
 
-export interface ResultContext {
-  /** Indices into `Outline.claims`. */
-  readonly selected: readonly number[];
-  readonly hasNamedClaims: boolean;
-  /** See `Role`. */
-  readonly isVariant: boolean;
-  readonly temporal: TemporalOutcomes;
-  readonly unforced?: UnforcedCheck | undefined;
-  readonly cut: Cut | undefined;
-  readonly seconds: number;
-  readonly engine: EngineUsed;
-  readonly symmetry: SymmetryUsed | undefined;
-  readonly choices: FailureChoices;
-}
-
-export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, context: ResultContext): CheckResult {
+export function buildResult<S>(check: DecidedCheck<S>, choices: FailureChoices): CheckResult {
+  const { engine, searchResult: search, outcomes: temporal } = check;
+  const seconds = check.clock.totalSeconds();
   const { verdicts } = search;
   const { states, initial, steps, depth, outside, unexplored } = search.counters;
-  const { choices } = context;
-  const claims = claimResults(engine, search, context.selected, context.temporal.outcomes).map((claim, at) => {
+  const claims = claimResults(engine, search, check.selected, temporal.outcomes).map((claim, at) => {
     const choicesHere = choices.claims.get(at === 0 ? "deadlock" : at - 1);
     return choicesHere === undefined ? claim : { ...claim, choices: choicesHere };
   });
   const path = (id: number | undefined): readonly PathState<S>[] => (id === undefined ? [] : search.path(id));
   const ofSearch = gapsOfSearch(engine, search, listSelected({ claims }));
-  const gaps = listOpenGaps([...ofSearch, ...(context.temporal.gaps ?? [])], claims, engine.model);
-  const hasFailed = verdicts.hasFailed || context.temporal.faults.length > 0;
+  const gaps = listOpenGaps([...ofSearch, ...(temporal.gaps ?? [])], claims, engine.model);
+  const hasFailed = verdicts.hasFailed || temporal.faults.length > 0;
   const result: CheckResult = {
     ...headOf(engine),
     status: statusOf(claims, hasFailed, { ...coverageOf(engine, search), gaps }),
     exact: search.counters.end === "exhausted",
     counts: { states, initial, steps, depth, outside },
-    cut: context.cut,
+    cut: check.cut,
     ...(gaps.length > 0 && { gaps }),
     ...(isCutAmongInitial(search) && { isCutAmongInitial: true }),
     unexplored,
-    seconds: context.seconds,
+    seconds,
     noStart: hasNoInitialState(search) ? engine.whyNoInitialState() : undefined,
     claims,
     faults: [
@@ -70,22 +48,22 @@ export function buildResult<S>(engine: Engine<S>, search: SearchResult<S>, conte
         const choicesHere = choices.faults[at];
         return choicesHere === undefined ? fault : { ...fault, choices: choicesHere };
       }),
-      ...context.temporal.faults,
+      ...temporal.faults,
     ],
     remarks: findCuts(engine, search),
     constraints: engine.model.constraints.flatMap(({ name, bound }, index) => {
       const { outside: count = 0, example } = verdicts.constraints[index] ?? {};
       if (count === 0) return [];
       // No report shows these. The interpreter would need much memory for a state with many orders.
-      const trace = context.isVariant || name === FEW_ORDERS ? undefined : traceOf(engine, path(example));
+      const trace = check.role.isVariant || name === FEW_ORDERS ? undefined : traceOf(engine, path(example));
       return [{ name, outside: count, example: trace, ...(bound !== undefined && { bound }) }];
     }),
-    engine: context.engine,
+    engine: check.engineUsed,
     spilled: search.spilled ?? 0,
-    symmetry: context.symmetry,
+    symmetry: check.plan.reduction.describe(check.search),
     standstill: search.counters.standstill,
   };
-  const searched = searchedBy(engine, search, context);
+  const searched = searchedBy(check);
   return withAssumed(withDoubtsOnSearch(result, searched), engine, searched.counters.arms ?? []);
 }
 
@@ -100,14 +78,14 @@ export function describeFaults<S>(engine: Engine<S>, search: SearchResult<S>): F
   return search.verdicts.faults.map((found) => faultResult(engine, found, pathToFault(engine.system, search, found)));
 }
 
-function searchedBy<S>(engine: Engine<S>, search: SearchResult<S>, context: ResultContext): Searched {
+function searchedBy<S>({ request, engine, searchResult: search, outcomes, unforced }: DecidedCheck<S>): Searched {
   const { model, invariants, reachables, stepInvariants } = engine;
   const { violations, witnesses, violatingSteps, faults } = search.verdicts;
   return {
     model,
     original: model.reduction?.original ?? model,
     engine,
-    hasNamedClaims: context.hasNamedClaims,
+    hasNamedClaims: request.claims !== undefined,
     hasErrors: faults.length > 0,
     taken: search.taken,
     changed: search.changed,
@@ -118,8 +96,8 @@ function searchedBy<S>(engine: Engine<S>, search: SearchResult<S>, context: Resu
       ...reachables.filter((_, index) => witnesses[index] === undefined),
       ...stepInvariants.filter((_, index) => violatingSteps[index] === undefined),
     ]),
-    ofGraph: context.temporal.remarks,
-    unforced: context.unforced,
+    ofGraph: outcomes.remarks,
+    unforced,
   };
 }
 

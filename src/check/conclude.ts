@@ -1,5 +1,4 @@
 import { withRemarks } from "../core/contracts/remark.js";
-import type { UnforcedCheck } from "../core/contracts/remarks/doubt.js";
 import type { CheckResult, Cut } from "../core/contracts/result.js";
 import { type End, EXIT_REQUESTED, type SearchCounters } from "../core/contracts/search-counters.js";
 import { violatedInSearch } from "../core/verdict/claim-outcome.js";
@@ -15,25 +14,13 @@ import { MemoryWatch } from "./memory-watch.js";
 import type { Options } from "./options.js";
 import { profileOf } from "./outcome/profile.js";
 import { findPointsOfNoReturn, NO_CHOICES } from "./point-of-no-return.js";
-import type { ExploredCheck } from "./running/plan.js";
+import type { DecidedCheck, ExploredCheck } from "./running/plan.js";
 import { WORK_EXHAUSTED } from "./running/work-budget.js";
-import type { TemporalOutcomes } from "./temporal/claims.js";
-
-/** A check whose verdicts are final. */
-export interface DecidedCheck<S> extends ExploredCheck<S> {
-  /** `temporalOutcomes` and those of the inductive steps. */
-  readonly outcomes: TemporalOutcomes;
-  readonly cut: Cut | undefined;
-  readonly unforced: UnforcedCheck | undefined;
-}
 
 /** Checks the inductive steps, and determines what cut the check short. If nothing did, calls `onDecided`. */
 export async function decide<S>(check: ExploredCheck<S>): Promise<DecidedCheck<S>> {
-  const { request, session, engine, selected, progress, stop, search, searchResult, temporalOutcomes } = check;
-  const { workers, threads } = session;
-  const isCompiled = check.engineUsed.name === "generated";
-  const inductiveOptions = { induct: request.induct, workers, threads, isCompiled, stop };
-  const outcomes = await checkInductiveSteps(temporalOutcomes, engine, searchResult, selected, inductiveOptions, () =>
+  const { session, engine, progress, search, searchResult } = check;
+  const outcomes = await checkInductiveSteps(check, () =>
     progress.report(search.counters, { queue: 0, activity: "checking an inductive step" }),
   );
   const end = outcomes.cut ?? search.counters.end;
@@ -63,18 +50,7 @@ export async function conclude<S>(check: DecidedCheck<S>): Promise<CheckResult> 
   };
   const choices = request.why ? await findPointsOfNoReturn(make(model, claims), searchResult, stopChoices) : NO_CHOICES;
   const claimsDecided = clock.elapsed() - check.waited;
-  const result = buildResult(engine, searchResult, {
-    selected: check.selected,
-    hasNamedClaims: request.claims !== undefined,
-    isVariant: role.isVariant === true,
-    temporal: check.outcomes,
-    unforced: check.unforced,
-    cut: check.cut,
-    engine: engineUsed,
-    symmetry: check.plan.reduction.describe(search),
-    choices,
-    seconds: clock.totalSeconds(),
-  });
+  const result = buildResult(check, choices);
   const { prepared, lowering, searched, waited, notLowered } = check;
   const phases = { prepared, lowering, searched, claimsDecided, concluded: clock.elapsed() - waited };
   session.onProfile?.({

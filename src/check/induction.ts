@@ -12,8 +12,8 @@ import { faultIn, traceOf } from "../core/verdict/trace.js";
 import { languageOf } from "../speed/language.js";
 import { CompiledInduction } from "../speed/search/induction/compiled-induction.js";
 import { Random } from "../speed/search/walk/random-walk.js";
-import type { CheckOptions } from "./options.js";
 import { isFinished, type SearchResult } from "./outcome/search-result.js";
+import type { ExploredCheck } from "./running/plan.js";
 import type { TemporalOutcomes } from "./temporal/claims.js";
 
 /*
@@ -25,31 +25,20 @@ import type { TemporalOutcomes } from "./temporal/claims.js";
 const MAX_CHOICES = 5_000_000;
 const SAMPLES = 10_000;
 
-export interface InductiveOptions extends Pick<CheckOptions, "induct" | "workers" | "threads"> {
-  readonly isCompiled: boolean;
-  readonly stop?: (() => boolean) | undefined;
-}
-
 /** Adds inductive steps: of `inductive invariant` claims, and with `induct` of all invariants. */
-export async function checkInductiveSteps<S>(
-  temporal: TemporalOutcomes,
-  engine: Engine<S>,
-  search: SearchResult<S>,
-  selected: readonly number[],
-  options: InductiveOptions,
-  progress: () => void,
-): Promise<TemporalOutcomes> {
+export async function checkInductiveSteps<S>(check: ExploredCheck<S>, progress: () => void): Promise<TemporalOutcomes> {
+  const { request, engine, selected, searchResult: search, temporalOutcomes: temporal } = check;
   const outcomes = new Map(temporal.outcomes);
   const faults = [...temporal.faults];
   let { cut } = temporal;
   for (const [index, { kind }] of engine.model.claims.entries()) {
-    const isInductive = kind === "inductive invariant" || (kind === "invariant" && options.induct !== undefined);
+    const isInductive = kind === "inductive invariant" || (kind === "invariant" && request.induct !== undefined);
     if (!isInductive || !selected.includes(index) || !hasNoViolation(index, engine, search)) continue;
     if (cut !== undefined || !isFinished(search) || search.counters.states === 0) {
       outcomes.set(index, undecidedOutcome(engine, search));
       continue;
     }
-    const found = await checkInductiveStep(index, engine, search, options, progress);
+    const found = await checkInductiveStep(index, check, progress);
     outcomes.set(index, found.outcome);
     if (found.fault !== undefined) faults.push(found.fault);
     if (found.isStopped) cut = "stopped";
@@ -73,12 +62,11 @@ interface InductiveOutcome {
 /** Checks the inductive step of a claim that the search found no violation of. */
 async function checkInductiveStep<S>(
   claim: number,
-  engine: Engine<S>,
-  search: SearchResult<S>,
-  options: InductiveOptions,
+  check: ExploredCheck<S>,
   onSlice: () => void,
 ): Promise<InductiveOutcome> {
-  const { induct, stop } = options;
+  const { engine, searchResult: search, stop } = check;
+  const { induct } = check.request;
   const semantics = engine.temporal();
   const seed = induct?.seed ?? 1;
   const random = new Random(seed);
@@ -86,7 +74,7 @@ async function checkInductiveStep<S>(
     present(semantics.induction?.(claim, { samples: { count, below: (n) => random.below(n) } }));
   const whole = present(semantics.induction?.(claim, {}));
   const samples = induct?.samples ?? (whole.isEnumerable ? undefined : SAMPLES);
-  const induction = samples === undefined ? compileIfSupported(whole, engine, options) : sampling(samples);
+  const induction = samples === undefined ? compileIfSupported(whole, check, check.session.workers) : sampling(samples);
   const typeCorrect = Number.isFinite(whole.typeCorrect) ? whole.typeCorrect : undefined;
   const progress = (): void => {
     const { satisfying, steps } = induction;
@@ -118,7 +106,7 @@ async function checkInductiveStep<S>(
   if (!result.complete || samples !== undefined)
     return { outcome: { status: "undecided", reason: whyUndecided(result, ended), induction: result }, isStopped };
   const base = coverageOf(engine, search, claimOf(claim, engine.model).name);
-  const stronger = await proveWithFewerConstraints(claim, base.assumed, engine, options, onSlice);
+  const stronger = await proveWithFewerConstraints(claim, base.assumed, check, onSlice);
   const { satisfying, steps } = stronger?.induction ?? induction;
   const granted = grantHolds({
     ...base,
@@ -137,29 +125,25 @@ async function checkInductiveStep<S>(
 async function proveWithFewerConstraints<S>(
   claim: number,
   needed: readonly string[],
-  engine: Engine<S>,
-  options: InductiveOptions,
+  check: ExploredCheck<S>,
   onSlice: () => void,
 ): Promise<{ readonly assumed: readonly string[]; readonly induction: Induction<S> } | undefined> {
+  const { engine, stop } = check;
   const names = engine.model.constraints.map(({ name }) => name);
   const assumed = names.filter((name) => needed.includes(name));
   if (assumed.length === names.length) return undefined;
   const interpreted = present(engine.temporal().induction?.(claim, { assumed }));
-  const induction = compileIfSupported(interpreted, engine, { ...options, workers: 1 });
-  const ended = await run(induction, MAX_CHOICES, options.stop, onSlice);
+  const induction = compileIfSupported(interpreted, check, 1);
+  const ended = await run(induction, MAX_CHOICES, stop, onSlice);
   const state = induction.found?.before ?? induction.fault?.state;
   if (state === undefined) return ended === "complete" ? { assumed, induction } : undefined;
   const next = names.find((name, index) => !needed.includes(name) && engine.system.constraint(index, state) !== true);
-  return next === undefined ? undefined : proveWithFewerConstraints(claim, [...needed, next], engine, options, onSlice);
+  return next === undefined ? undefined : proveWithFewerConstraints(claim, [...needed, next], check, onSlice);
 }
 
-function compileIfSupported<S>(
-  interpreted: Induction<S>,
-  { model }: Engine<S>,
-  options: InductiveOptions,
-): Induction<S> {
-  const { isCompiled, induct, workers = 1, threads } = options;
-  if (!isCompiled || interpreted.choices === undefined) return interpreted;
+function compileIfSupported<S>(interpreted: Induction<S>, check: ExploredCheck<S>, workers = 1): Induction<S> {
+  const [{ model }, { induct }, { threads }] = [check.engine, check.request, check.session];
+  if (check.engineUsed.name !== "generated" || interpreted.choices === undefined) return interpreted;
   // Within `MAX_CHOICES` each, more workers would get further, and the verdict could depend on their number.
   const helpers = induct && threads && workers > 1 ? { threads, count: workers - 1 } : undefined;
   try {
@@ -176,7 +160,7 @@ type Ended = "complete" | "limit" | "stopped" | "found";
 async function run<S>(
   induction: Induction<S>,
   maxChoices: number,
-  stop: (() => boolean) | undefined,
+  stop: () => boolean,
   onSlice: () => void,
 ): Promise<Ended> {
   let left = maxChoices;
@@ -185,7 +169,7 @@ async function run<S>(
   const advance = (pieces: number): boolean => {
     isUnfinished = induction.advance(pieces);
     left -= pieces;
-    isStopped = stop?.() === true;
+    isStopped = stop();
     return isUnfinished && !isStopped && left > 0;
   };
   await inTimeSlices({ advance }, onSlice).finally(() => induction.endThreads?.());

@@ -1,4 +1,5 @@
-import type { EngineUsed } from "../../core/contracts/result.js";
+import type { UnforcedCheck } from "../../core/contracts/remarks/doubt.js";
+import type { Cut, EngineUsed } from "../../core/contracts/result.js";
 import type { BreadthOptions } from "../../core/search/breadth-first.js";
 import type { Checkpoint } from "../../speed/search/packed/checkpoint.js";
 import type { Profile } from "../outcome/profile.js";
@@ -53,4 +54,12 @@ export interface ExploredCheck<S> extends SearchedCheck<S> {
   readonly temporalOutcomes: TemporalOutcomes;
   /** Seconds until the search ended, without its pauses. */
   readonly searched: number;
+}
+
+/** A check whose verdicts are final. */
+export interface DecidedCheck<S> extends ExploredCheck<S> {
+  /** `temporalOutcomes` and those of the inductive steps. */
+  readonly outcomes: TemporalOutcomes;
+  readonly cut: Cut | undefined;
+  readonly unforced: UnforcedCheck | undefined;
 }
