@@ -3,6 +3,7 @@ import type { TimeSliced } from "../../core/contracts/time-slices.js";
 import { FaultAt } from "../../core/contracts/transition-system.js";
 import type { FairComponent } from "./fair-cycles.js";
 import type { PredicateTable, Product } from "./product.js";
+import { findEdge } from "./scc.js";
 import { type CycleContext, shortestCycle } from "./shortest-cycle.js";
 import type { Walk } from "./shortest-walks.js";
 
@@ -119,8 +120,8 @@ function pathTo(entry: number, product: Product): Walk {
 }
 
 function edgeTo(vertex: number, target: number, product: Product): number {
-  const edges = product.edges(vertex);
-  for (let edge = 0; edge < edges; edge++) if (product.target(vertex, edge) === target) return edge;
+  const edge = findEdge(product, vertex, target);
+  if (edge >= 0) return edge;
   throw new Error("internal error: a vertex that is not reached from where it was found");
 }
 

@@ -1,7 +1,6 @@
-import type { Literal } from "../../core/contracts/ltl.js";
 import type { Bytes } from "../../speed/search/storage/paged-list.js";
 import type { Automaton } from "./buchi.js";
-import { type PredicateTable, STOPPING } from "./product.js";
+import { areTrueOn, type PredicateTable, STOPPING, satisfies } from "./product.js";
 
 /** The most nodes of an automaton whose sets of nodes are numbers, with one bit for each node. */
 export const MAX_NODES = 31;
@@ -77,13 +76,8 @@ export class NodeSets {
   /** Returns those of the nodes whose literals are true of the step. */
   allowedOn(nodes: number, step: number, from: number, to: number): number {
     let allowed = nodes;
-    for (let left = nodes & this.withSteps; left !== 0; left &= left - 1) {
-      for (const literal of this.#nodes[firstOf(left)]?.steps ?? []) {
-        if (this.#isTrueOn(literal, step, from, to)) continue;
-        allowed &= ~(left & -left);
-        break;
-      }
-    }
+    for (let left = nodes & this.withSteps; left !== 0; left &= left - 1)
+      if (!areTrueOn(this.#nodes[firstOf(left)]?.steps ?? [], this.#truths, step, from, to)) allowed &= ~(left & -left);
     return allowed;
   }
 
@@ -105,17 +99,10 @@ export class NodeSets {
     return this.#hasComponent.get(nodes) === true;
   }
 
-  #isTrueOn({ atom, isNegated, isTrueOnStutter }: Literal, step: number, from: number, to: number): boolean {
-    if (step === STOPPING && isTrueOnStutter !== undefined) return isTrueOnStutter;
-    return this.#truths.ofStep(atom, step, from, to) !== isNegated;
-  }
-
-  /** A false literal guards the later ones of its node against errors. */
   #allowedInOrder(nodes: number, state: number): number {
-    const isTrue = ({ atom, isNegated }: Literal): boolean => this.#truths.ofState(atom, state) !== isNegated;
     let allowed = 0;
     for (let left = nodes; left !== 0; left &= left - 1)
-      if (this.#nodes[firstOf(left)]?.states.every(isTrue)) allowed |= left & -left;
+      if (satisfies(state, this.#nodes[firstOf(left)], this.#truths)) allowed |= left & -left;
     return allowed;
   }
 

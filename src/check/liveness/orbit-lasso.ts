@@ -4,6 +4,7 @@ import { type Action, memoize } from "./formula-orbits.js";
 import { type Goal, type Move, OrbitCycles } from "./orbit-cycles.js";
 import type { Labels, OrbitProduct } from "./orbit-product.js";
 import { findFinal } from "./product.js";
+import { findEdge } from "./scc.js";
 
 /* Lifts a fair component of a product over orbits to a lasso of the spec itself. */
 
@@ -69,7 +70,7 @@ class LiftedWalk {
     const stem: Move[] = [];
     let to = entry;
     for (let from = product.parent(to); from >= 0; to = from, from = product.parent(to))
-      stem.push({ to, label: product.label(from, product.findEdge(from, to)) });
+      stem.push({ to, label: product.label(from, findEdge(product, from, to)) });
     const state = product.state(to);
     this.#last = { to, label: 0, state, permutation: lifting.begin(state) };
     this.positions = [this.#last];

@@ -5,8 +5,8 @@ import { type Automaton, type AutomatonNode, automatonOf } from "./buchi.js";
 import type { StepTransfers } from "./fair-loss.js";
 import { bitsOf, type FairGroups, type GroupBits } from "./fairness.js";
 import type { Action, FormulaOrbit } from "./formula-orbits.js";
-import { mayEndIn, type PredicateTable, STOPPING } from "./product.js";
-import type { Edges } from "./scc.js";
+import { areTrueOn, hasVertex, type PredicateTable, STOPPING } from "./product.js";
+import { type Edges, findEdge } from "./scc.js";
 import type { Graph } from "./state-graph.js";
 
 /*
@@ -152,15 +152,8 @@ export class OrbitProduct implements Edges {
     return this.#edgeLabels.at(this.#offsets.at(vertex) + edge);
   }
 
-  /** Returns the first edge between two vertices, or -1. */
-  findEdge(from: number, to: number): number {
-    const edges = this.edges(from);
-    for (let edge = 0; edge < edges; edge++) if (this.target(from, edge) === to) return edge;
-    return -1;
-  }
-
   hasLoop(vertex: number): boolean {
-    return this.findEdge(vertex, vertex) >= 0;
+    return findEdge(this, vertex, vertex) >= 0;
   }
 
   #greatestTarget(state: number): number {
@@ -189,35 +182,16 @@ export class OrbitProduct implements Edges {
     const end = kind & 1 || graph.isOpen(state) ? 0 : graph.offsets.at(state + 1);
     for (let step = graph.offsets.at(state); step < end; step++) {
       const to = graph.targets.at(step);
-      if ((graph.isOpen(to) && !this.#hasFinalNode) || !this.#isStepAllowed(steps, step, state, to)) continue;
+      if ((graph.isOpen(to) && !this.#hasFinalNode) || !areTrueOn(steps, this.#truths, step, state, to)) continue;
       const label = graph.actors.at(step);
       const first = nodes * this.#orbit.permuteInstance(instance, this.#labels.permutationOf(label));
       for (const node of next) this.#addEdge(this.#find(to, 2 * (first + node), vertex, distance + 1), label);
     }
-    if (this.bits.mayStop(state) && this.#isStopAllowed(steps, state)) {
+    if (this.bits.mayStop(state) && areTrueOn(steps, this.#truths, STOPPING, state, state)) {
       for (const node of next)
         this.#addEdge(this.#find(state, 2 * (nodes * instance + node) + 1, vertex, distance), STUTTERING);
     }
     this.#offsets.push(this.#targets.length);
-  }
-
-  #isStepAllowed(literals: readonly Literal[], step: number, from: number, to: number): boolean {
-    for (const { atom, isNegated } of literals)
-      if (this.#truths.ofStep(atom, step, from, to) === isNegated) return false;
-    return true;
-  }
-
-  #isStopAllowed(literals: readonly Literal[], state: number): boolean {
-    return literals.every(
-      ({ atom, isNegated, isTrueOnStutter }) =>
-        isTrueOnStutter ?? this.#truths.ofStep(atom, STOPPING, state, state) !== isNegated,
-    );
-  }
-
-  #hasLiterals(state: number, node: AutomatonNode | undefined): boolean {
-    for (const { atom, isNegated } of node?.states ?? [])
-      if (this.#truths.ofState(atom, state) === isNegated) return false;
-    return true;
   }
 
   #addEdge(target: number, label: number): void {
@@ -232,12 +206,7 @@ export class OrbitProduct implements Edges {
     const key = state * this.#copies.length + (kind >>> 1);
     const known = table.at(key);
     if (known !== 0) return known === REJECTED ? -1 : known - 1;
-    const node = this.#copies[kind >>> 1];
-    if (
-      !(this.#graph.isOpen(state)
-        ? mayEndIn(node, () => this.#hasLiterals(state, node))
-        : this.#hasLiterals(state, node))
-    ) {
+    if (!hasVertex(state, this.#copies[kind >>> 1], this.#graph, this.#truths)) {
       table.set(key, REJECTED);
       return -1;
     }

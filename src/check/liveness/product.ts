@@ -6,6 +6,7 @@ import { type Arena, type Bytes, Numbers } from "../../speed/search/storage/page
 import type { Automaton, AutomatonNode } from "./buchi.js";
 import type { Vertices } from "./fair-cycles.js";
 import type { GroupBits } from "./fairness.js";
+import { findEdge } from "./scc.js";
 import type { Graph } from "./state-graph.js";
 
 /** The values of atomic predicates: of a state, or of a step (by its number in the graph) between two states. */
@@ -19,8 +20,30 @@ export interface PredicateTable {
 /** The step of an edge that stutters forever. */
 export const STOPPING = -1;
 
+/** True if a literal about a step is true of this one, which may be `STOPPING`. */
+export function isTrueOn(literal: Literal, truths: PredicateTable, step: number, from: number, to: number): boolean {
+  if (step === STOPPING && literal.isTrueOnStutter !== undefined) return literal.isTrueOnStutter;
+  return truths.ofStep(literal.atom, step, from, to) !== literal.isNegated;
+}
+
+export function areTrueOn(all: readonly Literal[], truths: PredicateTable, step: number, from: number, to: number) {
+  for (const literal of all) if (!isTrueOn(literal, truths, step, from, to)) return false;
+  return true;
+}
+
+/** True if a state satisfies the literals of a node. A false literal guards the later ones against errors. */
+export function satisfies(state: number, node: AutomatonNode | undefined, truths: PredicateTable): boolean {
+  for (const { atom, isNegated } of node?.states ?? []) if (truths.ofState(atom, state) === isNegated) return false;
+  return true;
+}
+
+/** True if a product has a vertex for the state and the node. */
+export function hasVertex(state: number, node: AutomatonNode | undefined, graph: Graph, truths: PredicateTable) {
+  return graph.isOpen(state) ? mayEndIn(node, () => satisfies(state, node, truths)) : satisfies(state, node, truths);
+}
+
 /** True if a bad prefix ends in an open state. Errors there do not count: the state may be outside a constraint. */
-export function mayEndIn(node: AutomatonNode | undefined, isAllowed: () => boolean): boolean {
+function mayEndIn(node: AutomatonNode | undefined, isAllowed: () => boolean): boolean {
   return node?.isFinal === true && unlessThrown([FaultAt], isAllowed) === true;
 }
 
@@ -131,10 +154,7 @@ export class Product implements Vertices {
   }
 
   hasLoop(vertex: number): boolean {
-    if (!this.hasStopped(vertex) && this.#graph.hasLoops !== true) return false;
-    const edges = this.edges(vertex);
-    for (let edge = 0; edge < edges; edge++) if (this.target(vertex, edge) === vertex) return true;
-    return false;
+    return (this.hasStopped(vertex) || this.#graph.hasLoops === true) && findEdge(this, vertex, vertex) >= 0;
   }
 
   target(vertex: number, edge: number): number {
@@ -169,17 +189,10 @@ export class Product implements Vertices {
     const hasStopped = step === STOPPING;
     const state = hasStopped ? this.#from : this.#graph.targets.at(step);
     if (this.#stepLiterals.length > 0) {
-      const isAllowed = (): boolean => this.#isStepAllowed(step, this.#from, state);
+      const isAllowed = (): boolean => areTrueOn(this.#stepLiterals, this.#truths, step, this.#from, state);
       if (!(this.#graph.isOpen(state) ? mayEndIn(this.#automaton.nodes[to], isAllowed) : isAllowed())) return -1;
     }
     return mayAdd ? this.#find(state, to, hasStopped, vertex) : this.#known(state, to, hasStopped);
-  }
-
-  #isStepAllowed(step: number, from: number, to: number): boolean {
-    return this.#stepLiterals.every(({ atom, isNegated, isTrueOnStutter }) => {
-      if (step === STOPPING) return isTrueOnStutter ?? this.#truths.ofStep(atom, step, from, to) !== isNegated;
-      return this.#truths.ofStep(atom, step, from, to) !== isNegated;
-    });
   }
 
   #known(state: number, node: number, hasStopped: boolean): number {
@@ -189,7 +202,7 @@ export class Product implements Vertices {
 
   #find(state: number, node: number, hasStopped: boolean, parent: number): number {
     const known = this.#known(state, node, hasStopped);
-    if (known >= 0 || !this.#isAllowed(state, node)) return known;
+    if (known >= 0 || !hasVertex(state, this.#automaton.nodes[node], this.#graph, this.#truths)) return known;
     const vertex = this.size;
     this.#states.push(state);
     this.#nodes.push(4 * node + (this.#bits.mayStop(state) ? 2 : 0) + (hasStopped ? 1 : 0));
@@ -198,15 +211,5 @@ export class Product implements Vertices {
     const key = state * this.#automaton.nodes.length + node;
     (hasStopped ? this.#stopped : this.#moving).set(key, vertex + 1);
     return vertex;
-  }
-
-  #isAllowed(state: number, node: number): boolean {
-    if (!this.#graph.isOpen(state)) return this.#hasLiterals(state, node);
-    return mayEndIn(this.#automaton.nodes[node], () => this.#hasLiterals(state, node));
-  }
-
-  #hasLiterals(state: number, node: number): boolean {
-    const literals = this.#automaton.nodes[node]?.states ?? [];
-    return literals.every(({ atom, isNegated }) => this.#truths.ofState(atom, state) !== isNegated);
   }
 }

@@ -4,7 +4,7 @@ import { FaultAt } from "../../core/contracts/transition-system.js";
 import type { GroupBits } from "./fairness.js";
 import { TRUE, truthsAlong } from "./lasso.js";
 import { isOfOneStep, isOfStates } from "./persistence.js";
-import { type PredicateTable, STOPPING } from "./product.js";
+import { isTrueOn, type PredicateTable, STOPPING } from "./product.js";
 import type { Graph } from "./state-graph.js";
 
 /*
@@ -68,13 +68,9 @@ function isTrueThen(formula: Formula, moment: Moment, formulas: Formulas, truths
     case "true":
     case "false":
       return node.kind === "true";
-    case "literal": {
-      const { about, atom, isNegated, isTrueOnStutter } = node;
-      const { step, from, to } = moment;
-      if (about === "state") return truths.ofState(atom, from) !== isNegated;
-      if (step === STOPPING && isTrueOnStutter !== undefined) return isTrueOnStutter;
-      return truths.ofStep(atom, step, from, to) !== isNegated;
-    }
+    case "literal":
+      if (node.about === "state") return truths.ofState(node.atom, moment.from) !== node.isNegated;
+      return isTrueOn(node, truths, moment.step, moment.from, moment.to);
     case "and":
     case "or": {
       const left = isTrueThen(node.left, moment, formulas, truths);

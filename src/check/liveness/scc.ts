@@ -21,6 +21,12 @@ export interface Edges {
   hasLoop(vertex: number): boolean;
 }
 
+/** Returns the first edge between two vertices, or -1. */
+export function findEdge(graph: Edges, from: number, to: number): number {
+  for (let edge = 0, edges = graph.edges(from); edge < edges; edge++) if (graph.target(from, edge) === to) return edge;
+  return -1;
+}
+
 /** The rank of a vertex that was never in a searched part. No component has a greater number. */
 const OUTSIDE = 2 ** 32 - 1;
 
