@@ -202,10 +202,8 @@ export function initialStates<S>(system: TransitionSystem<S>, limit = Number.POS
 }
 
 function ambiguousSteps(steps: readonly TraceStep[]): ReadonlySet<TraceStep> {
-  const groups = new Map<string, TraceStep[]>();
-  for (const step of steps) {
-    const key = JSON.stringify([step.kind, step.name, step.arguments, step.from, step.to, step.bindings]);
-    groups.set(key, [...(groups.get(key) ?? []), step]);
-  }
+  const groups = Map.groupBy(steps, (step) =>
+    JSON.stringify([step.kind, step.name, step.arguments, step.from, step.to, step.bindings]),
+  );
   return new Set([...groups.values()].flatMap((group) => (group.length > 1 ? group : [])));
 }

@@ -1,3 +1,4 @@
+import { closureOf } from "../../core/base/closure.js";
 import { isSwitchedOff } from "../../core/base/shortcuts.js";
 import type { Formula, Formulas } from "../../core/contracts/ltl.js";
 import { NODES_PER_SLICE, type TimeSliced } from "../../core/contracts/time-slices.js";
@@ -95,8 +96,7 @@ export function isValid(formula: Formula, formulas: Formulas): boolean {
     target: (node: number, edge: number): number => nodes[node]?.next[edge] ?? -1,
     hasLoop: (node: number): boolean => nodes[node]?.next.includes(node) === true,
   };
-  const reached = new Set(initial);
-  for (const node of reached) for (const next of nodes[node]?.next ?? []) reached.add(next);
+  const reached = closureOf(initial, (node) => nodes[node]?.next);
   let hasRun = false;
   const work = new Components(edges, new Arena()).each(new Slice(Numbers.from(reached)), (component) => {
     hasRun ||= acceptance.every((set) => component.some((node) => set[node] === true));

@@ -1,3 +1,4 @@
+import { closureOf } from "../../core/base/closure.js";
 import type { Formula, FormulaNode, Formulas } from "../../core/contracts/ltl.js";
 import type { PredicateTable } from "./product.js";
 import { isValid } from "./refute.js";
@@ -28,11 +29,10 @@ export function isTautology(formula: Formula, formulas: Formulas): boolean {
 
 /** Returns the formula and all its parts, each part before the formulas that contain it. */
 function partsOf(formula: Formula, formulas: Formulas): readonly Formula[] {
-  const reached = new Set([formula]);
-  for (const part of reached) {
+  const reached = closureOf([formula], (part) => {
     const node = formulas.node(part);
-    if ("left" in node) reached.add(node.left).add(node.right);
-  }
+    return "left" in node ? [node.left, node.right] : [];
+  });
   // A formula is created after its parts, so its number is greater.
   return [...reached].sort((one, other) => one - other);
 }
@@ -48,29 +48,16 @@ function isTrueOfAll(
     for (const hasStopped of [false, true]) {
       const truth = new Map<Formula, boolean>();
       const of = (part: Formula): boolean => truth.get(part) === true;
-      for (const part of parts) {
-        const node = formulas.node(part);
-        switch (node.kind) {
-          case "true":
-          case "false":
-            truth.set(part, node.kind === "true");
-            break;
-          case "literal": {
-            const value = ((values >>> predicates.indexOf(node.atom)) & 1) === 1;
-            const isStuttering = hasStopped && node.about === "step" && !node.isEvaluatedOnStutter;
-            truth.set(part, isStuttering ? node.isTrueOnStutter !== false : value !== node.isNegated);
-            break;
-          }
-          case "and":
-            truth.set(part, of(node.left) && of(node.right));
-            break;
-          case "or":
-            truth.set(part, of(node.left) || of(node.right));
-            break;
-          default:
-            throw new Error("internal error: a temporal operator among predicates");
-        }
-      }
+      const isTrue = (node: FormulaNode): boolean => {
+        if (node.kind === "and") return of(node.left) && of(node.right);
+        if (node.kind === "or") return of(node.left) || of(node.right);
+        if ("left" in node) throw new Error("internal error: a temporal operator among predicates");
+        if (node.kind !== "literal") return node.kind === "true";
+        const value = ((values >>> predicates.indexOf(node.atom)) & 1) === 1;
+        const isStuttering = hasStopped && node.about === "step" && !node.isEvaluatedOnStutter;
+        return isStuttering ? node.isTrueOnStutter !== false : value !== node.isNegated;
+      };
+      for (const part of parts) truth.set(part, isTrue(formulas.node(part)));
       if (!of(formula)) return false;
     }
   }

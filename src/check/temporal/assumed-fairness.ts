@@ -3,12 +3,12 @@ import { findingOn } from "../../core/contracts/finding.js";
 import type { Remark } from "../../core/contracts/remark.js";
 import type { Gap } from "../../core/contracts/remarks/gap.js";
 import type { Assumptions, Property } from "../../core/contracts/temporal.js";
-import { NODES_PER_SLICE, type TimeSliced } from "../../core/contracts/time-slices.js";
+import type { TimeSliced } from "../../core/contracts/time-slices.js";
 import { FaultAt } from "../../core/contracts/transition-system.js";
 import { AssumedBehaviours } from "../liveness/assumptions.js";
 import { AutomatonTooLarge } from "../liveness/buchi.js";
 import type { PredicateTable } from "../liveness/product.js";
-import type { Graph, StateGraph } from "../liveness/state-graph.js";
+import { eachIndex, type Graph, type StateGraph } from "../liveness/state-graph.js";
 import type { Predicates } from "../outcome/search-result.js";
 import { evaluateAtom } from "./interpreted-predicates.js";
 
@@ -43,10 +43,7 @@ export function* assumedOn<S>(
 function* evaluateEagerAtoms(graph: Graph, { eager }: Assumptions, truths: PredicateTable): TimeSliced<void> {
   for (const atom of eager?.atoms ?? []) {
     try {
-      for (let state = 0; state < graph.states; state++) {
-        if (state % NODES_PER_SLICE === 0) yield;
-        if (!graph.isOpen(state)) truths.ofState(atom, state);
-      }
+      yield* eachIndex(graph.states, (state) => graph.isOpen(state) || truths.ofState(atom, state));
     } catch (error) {
       if (!(error instanceof FaultAt) || eager?.isFatal(error.fault)) throw error;
     }

@@ -7,13 +7,13 @@ import {
   type RefinementMapping,
   type TemporalSemantics,
 } from "../../core/contracts/temporal.js";
-import { NODES_PER_SLICE, type TimeSliced } from "../../core/contracts/time-slices.js";
+import type { TimeSliced } from "../../core/contracts/time-slices.js";
 import type { Fault } from "../../core/contracts/transition-system.js";
 import { Numbers } from "../../speed/search/storage/paged-list.js";
 import { StutteringReceptions } from "../liveness/fair-loss.js";
 import type { PredicateTable } from "../liveness/product.js";
 import type { MappedGroups } from "../liveness/starvation.js";
-import type { StateGraph } from "../liveness/state-graph.js";
+import { eachIndex, type StateGraph } from "../liveness/state-graph.js";
 import type { AbstractSteps } from "../outcome/search-result.js";
 import { isFault } from "./refinement.js";
 
@@ -83,11 +83,8 @@ export class MappedFairness<S> implements MappedGroups, PredicateTable {
     this.#find(state);
   }
 
-  *findAllGroups(): TimeSliced<void> {
-    for (let state = 0; state < this.#graph.states; state++) {
-      this.#find(state);
-      if (state % NODES_PER_SLICE === 0) yield;
-    }
+  findAllGroups(): TimeSliced<void> {
+    return eachIndex(this.#graph.states, (state) => this.#find(state));
   }
 
   hasEnabled(state: number): boolean {
