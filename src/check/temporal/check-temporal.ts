@@ -7,11 +7,11 @@ import { inTimeSlices, isExhaustion, runSliced, type TimeSliced } from "../../co
 import { cuttingConstraints } from "../../core/verdict/grant-holds.js";
 import { reasonOf } from "../../speed/search/storage/memory-budget.js";
 import { isFinished, type SearchResult } from "../outcome/search-result.js";
-import { type GraphOptions, TemporalClaims, type TemporalOutcomes } from "./claims.js";
+import { TemporalClaims, type TemporalOutcomes } from "./claims.js";
 import { type EarlyRefutation, refutable } from "./early-refutation.js";
 import { graphClaims } from "./graph-claims.js";
 import { MappedInitialStates } from "./mapped-initial-states.js";
-import { RefutedRefinements } from "./searched-refinements.js";
+import { findRefutedRefinements } from "./searched-refinements.js";
 
 /* Decides the temporal claims after the search, on the graph of the reachable states with their steps and actors. */
 
@@ -21,7 +21,8 @@ export function isTemporal({ kind }: ClaimOutline): boolean {
 
 const NOTHING = { outcomes: new Map(), faults: [], remarks: [], cut: undefined };
 
-export interface TemporalCheckOptions<S> extends GraphOptions {
+export interface TemporalCheckOptions<S> {
+  readonly stop?: (() => boolean) | undefined;
   /** What watched the search, if anything did. */
   readonly early: EarlyRefutation<S> | undefined;
   /** Has the results for initial states that were checked before the search. */
@@ -41,9 +42,8 @@ export async function checkTemporalClaims<S>(
 ): Promise<TemporalOutcomes> {
   const isStopped = search.counters.end === "stopped";
   const options = isStopped ? { ...given, stop: stopAfter(given.maxLookMs ?? MAX_LOOK_MS) } : given;
-  const refuted = new RefutedRefinements(engine, search, () => options.stop?.() === true);
-  refuted.find(options.initialStates ?? new MappedInitialStates(engine));
-  const { outcomes, faults, inconclusive, cut } = refuted;
+  const { initialStates = new MappedInitialStates(engine), stop = () => false } = options;
+  const { outcomes, faults, inconclusive, cut } = findRefutedRefinements(engine, search, initialStates, stop);
   if (inconclusive !== undefined) return { ...NOTHING, outcomes, faults, inconclusive };
   const { withoutGraph: reason } = search;
   for (const claim of reason === undefined ? [] : graphClaims(engine.model, selected))
@@ -78,7 +78,7 @@ async function decideAfterSearch<S>(
   if (claims.length === 0) return NOTHING;
   let temporal: TemporalClaims<S> | undefined;
   try {
-    temporal = new TemporalClaims(engine, semanticsOf(engine, search, early), claims, options, search);
+    temporal = new TemporalClaims(engine, semanticsOf(engine, search, early), claims, options.stop, search);
     const cut = await decideAll(temporal, cuttingConstraints(engine.model, search), options.stop, progress);
     if (cut === "memory") temporal.giveUp("there is not enough memory for the state graph");
     return { ...temporal.results, cut, forced: temporal.forced };
@@ -110,7 +110,7 @@ async function refuteInPart<S>(
   // The reference interpreter would have to visit all states again.
   if (claims.length === 0 || (search.isInterpreted && !search.isRecorded) || search.counters.expanded === 0)
     return NOTHING;
-  const temporal = new TemporalClaims(engine, semanticsOf(engine, search, early), claims, { stop }, search);
+  const temporal = new TemporalClaims(engine, semanticsOf(engine, search, early), claims, stop, search);
   // If the disk fails, the claims stay undecided, and the stop remains the reason.
   await decideAll(temporal, [], stop, progress).catch(reasonOf);
   return temporal.refutation ?? NOTHING;
@@ -125,7 +125,7 @@ function semanticsOf<S>(engine: Engine<S>, search: SearchResult<S>, early?: Earl
 async function decideAll<S>(
   temporal: TemporalClaims<S>,
   within: readonly string[],
-  stop: GraphOptions["stop"],
+  stop: (() => boolean) | undefined,
   progress: (waiting: number) => void,
 ): Promise<TemporalOutcomes["cut"]> {
   await inTimeSlices(temporal, () => progress(temporal.unexplored));

@@ -38,10 +38,6 @@ export interface TemporalOutcomes {
   readonly forced?: Pick<ForcedBranches<unknown>, "find" | "failed" | "open"> | undefined;
 }
 
-export interface GraphOptions {
-  readonly stop?: (() => boolean) | undefined;
-}
-
 const FAULTED: Outcome = { status: "undecided", reason: "its evaluation ended in an error" };
 
 const NEARER = "A nearer state may be a counterexample, too. That depends on states";
@@ -81,7 +77,7 @@ export class TemporalClaims<S> implements Work {
     engine: Engine<S>,
     semantics: TemporalSemantics<S>,
     claims: readonly number[],
-    options: GraphOptions,
+    stop: (() => boolean) | undefined,
     search: SearchResult<S>,
   ) {
     this.#engine = engine;
@@ -89,7 +85,7 @@ export class TemporalClaims<S> implements Work {
     this.#claims = claims;
     this.#search = search;
     const onGraph = graphClaims(engine.model, claims);
-    this.#source = onGraph.length === 0 ? undefined : search.buildGraph?.(onGraph, semantics, options.stop);
+    this.#source = onGraph.length === 0 ? undefined : search.buildGraph?.(onGraph, semantics, stop);
     this.#orbits = this.#source?.labels && new OrbitClaims(engine, this.#source, this.#source.labels);
     this.#isGraphLost = onGraph.length > 0 && this.#source === undefined;
   }

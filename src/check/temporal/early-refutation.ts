@@ -90,8 +90,7 @@ export class EarlyRefutation<S> implements Work {
   }
 
   *#examine(): TimeSliced<void> {
-    const options = { stop: this.#stop };
-    const temporal = new TemporalClaims(this.#engine, this.semantics, this.#claims, options, this.#search);
+    const temporal = new TemporalClaims(this.#engine, this.semantics, this.#claims, this.#stop, this.#search);
     try {
       while (temporal.advance(1)) yield;
       if (temporal.cut === "memory") return this.#pauseNoMore();

@@ -11,61 +11,53 @@ import { type RefinementCheck, refinementChecks } from "./refinement.js";
 
 /* The search checks the steps of refinements. The interpreter checks their initial states, and explains failures. */
 
-/** The refinements that an initial state or a step of the search refutes, and those whose mapping fails. */
-export class RefutedRefinements<S> {
-  readonly outcomes = new Map<number, Outcome>();
-  readonly faults: FaultResult[] = [];
+const NOT_DECIDED: Outcome = { status: "undecided", reason: "the check was stopped before it was decided" };
+
+/**
+ * Finds the refinements that an initial state or a step of the search refutes, and those whose mapping fails. A
+ * refinement whose initial states are not all checked is undecided, unless a step refutes it.
+ */
+export function findRefutedRefinements<S>(
+  engine: Engine<S>,
+  search: SearchResult<S>,
+  initialStates: MappedInitialStates<S>,
+  stop: () => boolean,
+) {
+  const claims = [...(search.refinedSteps?.keys() ?? [])];
+  const outcomes = new Map(claims.map((claim): [number, Outcome] => [claim, NOT_DECIDED]));
+  const faults: FaultResult[] = [];
   /** What ended the check of the initial states early. */
-  cut: "stopped" | "memory" | undefined;
+  let cut: "stopped" | "memory" | undefined;
   /** See `TemporalOutcomes`. */
-  inconclusive: number | undefined;
-  readonly #engine: Engine<S>;
-  readonly #search: SearchResult<S>;
-  readonly #stop: () => boolean;
-
-  constructor(engine: Engine<S>, search: SearchResult<S>, stop: () => boolean) {
-    this.#engine = engine;
-    this.#search = search;
-    this.#stop = stop;
-  }
-
-  /** A refinement whose initial states are not all checked is undecided, unless a step refutes it. */
-  find(initialStates: MappedInitialStates<S>): void {
-    const engine = this.#engine;
-    const { refinedSteps } = this.#search;
-    const claims = [...(refinedSteps?.keys() ?? [])];
-    for (const claim of claims) this.outcomes.set(claim, NOT_DECIDED);
-    for (const check of refinementChecks(engine, claims)) {
-      const initial = initialStates.resultOf(check, this.#stop);
-      const step = refinedSteps?.get(check.claim);
-      const found = typeof initial === "string" ? step && this.#explainStep(check, step.from) : initial;
-      if (found !== undefined)
-        this.outcomes.set(check.claim, "status" in found ? found : this.#addFault(check.claim, found));
-      else if (initial === "right") this.outcomes.delete(check.claim);
-      else this.cut ??= initial === "memory" ? "memory" : "stopped";
-    }
-  }
+  let inconclusive: number | undefined;
 
   /** Explains the first wrong step of a state. In a search of orbits, an error may be that of another state. */
-  #explainStep(check: RefinementCheck<S>, from: number): Outcome | FoundError<S> {
-    const path = this.#search.path(from);
+  const explainStep = (check: RefinementCheck<S>, from: number): Outcome | FoundError<S> => {
+    const path = search.path(from);
     const { state } = present(path.at(-1));
-    const step = findStep(this.#engine.system, state, (next) => !check.isStep(state, next));
+    const step = findStep(engine.system, state, (next) => !check.isStep(state, next));
     // A mapping that fails may be an error, which is no violation of this claim.
     if (step !== undefined && check.isMapped(state) && check.isMapped(step.state))
-      announceViolation(this.#engine, check.claim);
+      announceViolation(engine, check.claim);
     const found = step && check.explain([...path, step]);
-    const isReduced = this.#search.symmetry !== undefined;
-    if (isReduced && (found === undefined || "fault" in found)) this.inconclusive ??= check.claim;
+    const isReduced = search.symmetry !== undefined;
+    if (isReduced && (found === undefined || "fault" in found)) inconclusive ??= check.claim;
     else if (found === undefined) throw new Error("internal error: a step that only the search finds to be wrong");
     return found ?? NOT_DECIDED;
-  }
-
-  #addFault(claim: number, { fault, path }: FoundError<S>): Outcome {
-    const { kind, name } = claimOf(claim, this.#engine.model);
-    this.faults.push(faultIn(this.#engine, fault, { kind, name }, path));
+  };
+  const addFault = (claim: number, { fault, path }: FoundError<S>): Outcome => {
+    const { kind, name } = claimOf(claim, engine.model);
+    faults.push(faultIn(engine, fault, { kind, name }, path));
     return { status: "undecided", reason: "its evaluation ended in an error" };
-  }
-}
+  };
 
-const NOT_DECIDED: Outcome = { status: "undecided", reason: "the check was stopped before it was decided" };
+  for (const check of refinementChecks(engine, claims)) {
+    const initial = initialStates.resultOf(check, stop);
+    const step = search.refinedSteps?.get(check.claim);
+    const found = typeof initial === "string" ? step && explainStep(check, step.from) : initial;
+    if (found !== undefined) outcomes.set(check.claim, "status" in found ? found : addFault(check.claim, found));
+    else if (initial === "right") outcomes.delete(check.claim);
+    else cut ??= initial === "memory" ? "memory" : "stopped";
+  }
+  return { outcomes, faults, inconclusive, cut };
+}
