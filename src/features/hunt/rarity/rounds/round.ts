@@ -1,3 +1,4 @@
+import type { Account } from "../../../../check/agenda/account.js";
 import { present } from "../../../../core/base/present.js";
 import { Columns, type ColumnValue, doubled } from "../../../../speed/search/walk/likeness/columns.js";
 import { drawAt, type Ground, hashOfState, type Stop } from "../../../../speed/search/walk/likeness/ground.js";
@@ -41,17 +42,8 @@ const ROOT = -1;
 /** `found`: see `Round.run`. `spent`: the next round is due. `empty`: no round would find another state. */
 export type RoundEnd = "found" | "spent" | "empty";
 
-export interface RoundListener {
-  /** Called for each successor, also a known one. */
-  onStep(transition: number): void;
-  /** Called for each new state, with the number of states of its run. */
-  onState(depth: number): void;
-  /** Called when the round first expands a state with this feature: see rating.ts. */
-  onFeature(feature: number): void;
-}
-
 export class Round {
-  listener: RoundListener | undefined;
+  listener: Pick<Account, "onStep" | "onState" | "onFeature"> | undefined;
   /** After a find: the states up to the violation. */
   run: readonly Stop[] = [];
   /** True if it has expanded only some branches of a state. */
