@@ -1,6 +1,5 @@
 import type { Span } from "../core/base/source.js";
 import type { Engine } from "../core/contracts/engine.js";
-import type { Unsupported } from "../core/contracts/language/unsupported.js";
 import type { EngineUsed } from "../core/contracts/result.js";
 import type { BreadthOptions } from "../core/search/breadth-first.js";
 import type { LoweredModel, Lowering, LoweringLimits } from "../speed/abi/lowering.js";
@@ -35,9 +34,6 @@ export interface StartedSearch<S> {
   /** Defined if the language can lower the model. */
   readonly lowerable?: Lowerable<S> | undefined;
 }
-
-/** The construct for which the interpreter replaces the compiled engine. */
-export type Refused = Pick<Unsupported, "construct" | "span">;
 
 export interface Lowerable<S> {
   readonly growth: TeamGrowth;

@@ -1,3 +1,4 @@
+import type { Refused } from "../../core/contracts/engine.js";
 import type { UnforcedCheck } from "../../core/contracts/remarks/doubt.js";
 import type { Cut, EngineUsed } from "../../core/contracts/result.js";
 import type { BreadthOptions } from "../../core/search/breadth-first.js";
@@ -5,7 +6,7 @@ import type { Checkpoint } from "../../speed/search/packed/checkpoint.js";
 import type { Profile } from "../outcome/profile.js";
 import type { SearchResult } from "../outcome/search-result.js";
 import type { PreparedCheck } from "../prepare.js";
-import type { Refused, Search } from "../search.js";
+import type { Search } from "../search.js";
 import type { Reduction } from "../symmetry-reduction.js";
 import type { TemporalOutcomes } from "../temporal/claims.js";
 import type { EarlyRefutation } from "../temporal/early-refutation.js";
