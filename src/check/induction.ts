@@ -99,8 +99,7 @@ async function checkInductiveStep<S>(
   if (fault !== undefined) {
     const outcome: Outcome = { status: "undecided", reason: "its evaluation ended in an error", induction: result };
     const path = [{ state: fault.state, branch: 0 }];
-    const { kind, name } = claimOf(claim, engine.model);
-    return { outcome, fault: faultIn(engine, fault.fault, { kind, name }, path, true), isStopped };
+    return { outcome, fault: faultIn(engine, fault.fault, claimOf(claim, engine.model), path, true), isStopped };
   }
   if (found !== undefined) return { outcome: outcomeOfCounterexample(claim, engine, search, found, result), isStopped };
   if (!result.complete || samples !== undefined)

@@ -277,8 +277,7 @@ export class TemporalClaims<S> implements Work {
 
   #addFault(claim: number, fault: Fault, path: readonly PathState<S>[]): Outcome {
     if (this.#orbits !== undefined) return this.#addInconclusive(claim);
-    const { kind, name } = claimOf(claim, this.#engine.model);
-    this.#faults.push(faultIn(this.#engine, fault, { kind, name }, path));
+    this.#faults.push(faultIn(this.#engine, fault, claimOf(claim, this.#engine.model), path));
     return FAULTED;
   }
 }

@@ -46,8 +46,7 @@ export function findRefutedRefinements<S>(
     return found ?? NOT_DECIDED;
   };
   const addFault = (claim: number, { fault, path }: FoundError<S>): Outcome => {
-    const { kind, name } = claimOf(claim, engine.model);
-    faults.push(faultIn(engine, fault, { kind, name }, path));
+    faults.push(faultIn(engine, fault, claimOf(claim, engine.model), path));
     return { status: "undecided", reason: "its evaluation ended in an error" };
   };
 

@@ -169,11 +169,7 @@ export class HangJudge<S> {
     const rising = raised && { raised, end: present(loop.states.at(-1)) };
     const found = yield* checkProperty(claim, engine, semantics, graph, predicates, { conjunct, lasso, rising });
     const outline = claimOf(claim, engine.model);
-    if ("fault" in found)
-      return {
-        claims: [],
-        faults: [faultIn(engine, found.fault, { kind: outline.kind, name: outline.name }, found.path)],
-      };
+    if ("fault" in found) return { claims: [], faults: [faultIn(engine, found.fault, outline, found.path)] };
     return { claims: "status" in found ? [withFairness(claimResult(outline, found), engine)] : [], faults: [] };
   }
 
