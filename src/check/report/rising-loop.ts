@@ -29,6 +29,13 @@ export function unrolled<T extends Pick<Trace, "states" | "loop">>(trace: T): T 
   return to ? { ...trace, states: [...trace.states, to], loop: undefined } : trace;
 }
 
+/** Maps the states of a trace, including the one to which the last step of a rising loop leads. */
+export function mapStates(trace: Trace, map: (state: TraceState, at: number) => TraceState): Trace {
+  const { states, loop } = trace;
+  const rising = loop?.rising && { ...loop.rising, to: map(loop.rising.to, states.length) };
+  return { ...trace, states: states.map(map), ...(rising && { loop: { ...loop, rising } }) };
+}
+
 /** `back to state 2`, or `like state 2` */
 export function formatReturn({ start, rising }: Pick<Loop, "start" | "rising">): string {
   return `${rising ? "like" : "back to"} state ${start}`;

@@ -5,6 +5,7 @@ import { formatValueLines } from "../../core/report/state.js";
 import { findChanges, formatChangeLines } from "../../core/report/state-changes.js";
 import { formatSentence, formatStep } from "../../core/report/step.js";
 import type { Style } from "../../core/report/style.js";
+import { mapStates } from "./rising-loop.js";
 import type { ColumnGroup } from "./trace-columns.js";
 import { formatShown } from "./trace-table.js";
 
@@ -27,10 +28,7 @@ export function withAlias(trace: Trace): Trace | undefined {
 }
 
 function withShows(trace: Trace, showsOf: (state: TraceState, at: number) => readonly ShowLine[]): Trace {
-  const show = (state: TraceState, at: number): TraceState => ({ ...state, shows: showsOf(state, at) });
-  const { states, loop } = trace;
-  const rising = loop?.rising && { ...loop.rising, to: show(loop.rising.to, states.length) };
-  return { ...trace, states: states.map(show), ...(rising && { loop: { ...loop, rising } }) };
+  return mapStates(trace, (state, at) => ({ ...state, shows: showsOf(state, at) }));
 }
 
 /** Formats the values of `show` declarations, and the step of a refined spec. After the first state, only changes. */

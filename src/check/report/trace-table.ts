@@ -1,5 +1,5 @@
 import type { Datum } from "../../core/contracts/datum.js";
-import type { Shown, TraceStep } from "../../core/contracts/result.js";
+import type { Shown, Trace, TraceStep } from "../../core/contracts/result.js";
 import { abridgeList, pluralize } from "../../core/report/phrases.js";
 import { hasForm, isEqual, without } from "../../core/report/plain-data.js";
 import { sanitize } from "../../core/report/printable-text.js";
@@ -36,16 +36,15 @@ export interface Row {
 }
 
 export function listRows({ trace, failing }: Figure): Row[] {
-  const { states, loop, omitted, arbitrary } = trace;
+  const { states, loop } = trace;
   const last = states.length - 1;
-  const start = omitted ? `the state after ${pluralize(omitted, "step")}` : "initial state";
   const all = states.map(
     ({ step }, state): Row => ({
       kind: "state",
       state,
       before: state === 0 ? undefined : state - 1,
       step,
-      text: state > 0 ? "" : arbitrary ? "a type-correct state" : start,
+      text: state > 0 ? "" : nameFirstState(trace),
       note: loop?.back !== undefined && loop.start === state ? "the loop begins here" : "",
     }),
   );
@@ -135,4 +134,9 @@ function listChanges(before: Datum, after: Datum): string[] {
     ...without(keysOf(before), keysOf(after)).map((key) => `− [${formatKey(key)}]`),
     ...without(after.function, before.function).map(([key, value]) => `[${formatKey(key)}]: ${brief(value)}`),
   ];
+}
+
+export function nameFirstState({ omitted, arbitrary }: Pick<Trace, "omitted" | "arbitrary">): string {
+  if (arbitrary) return "a type-correct state";
+  return omitted ? `the state after ${pluralize(omitted, "step")}` : "initial state";
 }

@@ -24,7 +24,7 @@ import { drawSpaceTime, type SpaceTimeDiagram } from "./messages/space-time-diag
 import { findWitnesses } from "./messages/witnesses.js";
 import { findLoopCounters, isNarrated, listInitialShows, listInitialValues } from "./narrated-trace.js";
 import { formatAlternativeLines } from "./point-of-no-return.js";
-import { endOfLoop, formatReturn } from "./rising-loop.js";
+import { endOfLoop, formatReturn, mapStates } from "./rising-loop.js";
 import { formatShowLines, withAlias, withColumns } from "./show-lines.js";
 import { withBriefChanges, withChangesOnly } from "./steps/brief-changes.js";
 import { InitialValues } from "./steps/initial-values.js";
@@ -33,6 +33,7 @@ import { expandSummaries, joinReads, splitEffects } from "./steps/step-effects.j
 import { formatKnownBefore, formatRaces, messagePhrasesOf } from "./steps/step-phrases.js";
 import { firstOfRow, formatNumbers, formatTicks, hasTime, isMerged, NOW, nowOf } from "./steps/ticks.js";
 import type { ColumnGroup } from "./trace-columns.js";
+import { nameFirstState } from "./trace-table.js";
 
 /* Formats a trace as text. Each numbered line names a step, and the lines below it show what the step changed. */
 
@@ -173,10 +174,7 @@ export function formatTraceLines(whole: Trace, options: TraceOptions, failing?: 
 
 function withShownStates(trace: Trace): Trace {
   if (trace.variables.every(({ words }) => words === undefined)) return trace;
-  const shown = (state: TraceState): TraceState => ({ ...state, values: shownValues(state.values, trace.variables) });
-  const { loop } = trace;
-  const rising = loop?.rising && { loop: { ...loop, rising: { ...loop.rising, to: shown(loop.rising.to) } } };
-  return { ...trace, states: trace.states.map(shown), ...rising };
+  return mapStates(trace, (state) => ({ ...state, values: shownValues(state.values, trace.variables) }));
 }
 
 /** Without lanes, a message in a variable is a change of that variable. */
@@ -278,8 +276,7 @@ function fillRows(items: readonly string[], { width }: TraceContext): Row[] {
 function formatInitialRows(context: TraceContext, state: TraceState, note: string): Row[] {
   const { trace, options, width, counters } = context;
   const { style, full } = options;
-  const start = trace.omitted ? `the state after ${pluralize(trace.omitted, "step")}` : "initial state";
-  const title = style.place(trace.arbitrary ? "a type-correct state" : start);
+  const title = style.place(nameFirstState(trace));
   const heading = { marker: 0, text: title + note };
   if (context.detail === "chosen") return [heading, ...fillRows(formatShowLines(undefined, state, style, ""), context)];
   if (options.slots !== undefined)
