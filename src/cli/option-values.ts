@@ -32,24 +32,26 @@ export function parseBounds(text: string): Bounds {
 /** Maximum number of useful threads. Each uses some 9 MiB. */
 export const MAX_WORKERS = limits.workers.value;
 
-export function parseWorkers(text: string): number {
-  const value = parseCount(text);
-  if (value > MAX_WORKERS) throw new InvalidArgumentError(`It must be at most ${MAX_WORKERS}.`);
-  return value;
+/** Returns a parser of the whole numbers from 1 to `most`. */
+export function countUpTo(most: number): (text: string) => number {
+  return (text) => {
+    const value = parseCount(text);
+    if (value > most) throw new InvalidArgumentError(`It must be at most ${most}.`);
+    return value;
+  };
 }
 
-export function parsePort(text: string): number {
-  const value = /^[0-9]+$/.test(text) ? Number(text) : Number.NaN;
-  if (!(value <= 65_535)) throw new InvalidArgumentError("It must be a whole number from 0 to 65535.");
-  return value;
+/** Returns a parser of the whole numbers from 0 to `most`. */
+function numberUpTo(most: number): (text: string) => number {
+  return (text) => {
+    if (/^[0-9]+$/.test(text) && Number(text) <= most) return Number(text);
+    throw new InvalidArgumentError(`It must be a whole number from 0 to ${most}.`);
+  };
 }
 
-/** Parses a whole number from 0 to 2^32 - 1. */
-export function parseSeed(text: string): number {
-  const value = /^[0-9]+$/.test(text) ? Number(text) : Number.NaN;
-  if (!(value <= 0xffffffff)) throw new InvalidArgumentError("It must be a whole number from 0 to 4294967295.");
-  return value;
-}
+export const parseWorkers = countUpTo(MAX_WORKERS);
+export const parsePort = numberUpTo(65_535);
+export const parseSeed = numberUpTo(2 ** 32 - 1);
 
 /** Milliseconds in each unit: 700 × 0.001 is not 0.7. */
 const units: ReadonlyMap<string, number> = new Map([

@@ -2,7 +2,7 @@ import { Argument, Command, InvalidArgumentError } from "commander";
 import { limits } from "../../core/base/limits.js";
 import { addResourceOptions } from "../command-parts.js";
 import { formatExamples, formatStatuses } from "../help-text.js";
-import { parseCount, parseDuration } from "../option-values.js";
+import { countUpTo, parseCount, parseDuration } from "../option-values.js";
 
 /** Where a search runs: the URL of the queue, and a folder or an `s3://` location. */
 export interface Places {
@@ -21,12 +21,6 @@ export const CLUSTER_THREAD = "cluster-thread";
 const QUEUE = ["--cluster <url>", "the queue of the workers: redis://… or rediss://…"] as const;
 const STORE = ["--store <location>", "the files of the search: a shared folder, or s3://bucket/prefix"] as const;
 
-function parsePartitions(text: string): number {
-  const value = parseCount(text);
-  if (value > MAX_PARTITIONS) throw new InvalidArgumentError(`It must be at most ${MAX_PARTITIONS}.`);
-  return value;
-}
-
 function parseLease(text: string): number {
   const seconds = parseDuration(text);
   if (seconds < 1 || seconds > 3600) throw new InvalidArgumentError("It must be between 1s and 1h.");
@@ -38,7 +32,7 @@ export function addClusterOptions(command: Command): Command {
     .option(...QUEUE)
     .option(...STORE)
     .option("--machines <n>", "plan for n machines with --workers threads each (default: 1)", parseCount)
-    .option("--partitions <n>", "divide the states of a cluster into n parts", parsePartitions);
+    .option("--partitions <n>", "divide the states of a cluster into n parts", countUpTo(MAX_PARTITIONS));
 }
 
 export function worker(): Command {
