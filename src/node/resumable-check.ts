@@ -37,127 +37,112 @@ export interface CheckpointListener {
   onRestored?(): void;
 }
 
+/** Default seconds between two checkpoints. */
+const DEFAULT_INTERVAL = 60;
+
 /** A check that is saved, or resumed from a checkpoint, or both. */
-export interface ResumableCheck {
+export class ResumableCheck {
   /** The path of the spec, and the options of the check. */
   readonly file: string;
   readonly flags: CheckFlags;
-  readonly writer: CheckpointSaver | undefined;
   readonly from: OpenCheckpoint | undefined;
+  writer: CheckpointSaver | undefined;
+  readonly #resumed: OpenCheckpoint | undefined;
+  /** Release 0.3.0 checked the translation in the file, even a stale one. */
+  readonly #isOfFile: boolean;
+
+  /**
+   * @param file undefined if the checkpoint names it
+   * @throws CallError
+   */
+  constructor(
+    file: string | undefined,
+    private readonly command: CheckFlags & CheckpointOptions,
+    private readonly listener: CheckpointListener,
+  ) {
+    const { checkpoint, resume, anew } = command;
+    if (command.engine === "reference") throw checkpointsUnsupported();
+    const hasCheckpoint = checkpoint !== undefined && refuseForeignFile(checkpoint);
+    const onRestored = (): void => {
+      this.writer?.restartInterval();
+      listener.onRestored?.();
+    };
+    const resumed = resume === undefined ? undefined : new OpenCheckpoint(resume, onRestored);
+    this.#resumed = resumed;
+    try {
+      this.from = hasCheckpoint && !anew ? new OpenCheckpoint(checkpoint, onRestored) : resumed;
+      this.file = resumed === undefined ? (file ?? "") : specPathOf(resumed.fileHead.asked, file);
+      const hasNoChoice = this.from !== undefined && !this.from.fileHead.asked.pluscal;
+      this.#isOfFile = hasNoChoice && languageOfFile(this.file) === "tla" && command.pluscal !== "algorithm";
+      const given = this.#isOfFile ? { ...command, pluscal: undefined } : command;
+      const flags = resumed === undefined ? given : restoreFlags(resumed, given);
+      this.flags = this.#isOfFile ? { ...flags, pluscal: "file" } : flags;
+    } catch (error) {
+      this.close();
+      throw error;
+    }
+  }
+
   /**
    * Called when the spec and all files it refers to have been read.
    *
    * @throws CallError E0763
    */
-  begin(texts: readonly string[], paths: readonly string[]): void;
-  /** Removes the checkpoint if the check is complete. */
-  finish(result: CheckResult): void;
-  /** Returns a line if a resumed check did not advance within its limit of `seconds`, and otherwise "". */
-  explainStall(result: CheckResult, seconds: number | undefined): string;
-  close(): void;
-}
-
-/** Default seconds between two checkpoints. */
-const DEFAULT_INTERVAL = 60;
-
-/**
- * Returns the check that a command describes.
- *
- * @param file undefined if the checkpoint names it
- * @throws CallError
- */
-export function openResumableCheck(
-  file: string | undefined,
-  command: CheckFlags & CheckpointOptions,
-  listener: CheckpointListener,
-): ResumableCheck {
-  const { checkpoint, resume, anew, every = DEFAULT_INTERVAL } = command;
-  if (command.engine === "reference") throw checkpointsUnsupported();
-  const hasCheckpoint = checkpoint !== undefined && refuseForeignFile(checkpoint);
-  const path = checkpoint ?? resume ?? "";
-  const opened: OpenCheckpoint[] = [];
-  const close = (): void => {
-    for (const each of opened) each.close();
-  };
-  const orClose = <T>(act: () => T): T => {
-    try {
-      return act();
-    } catch (error) {
-      close();
-      throw error;
+  begin(files: readonly string[], paths: readonly string[]): void {
+    const { file, flags, from, listener } = this;
+    const { checkpoint, resume, every = DEFAULT_INTERVAL } = this.command;
+    const path = checkpoint ?? resume ?? "";
+    const texts = files.map(withoutAdditions);
+    const digest = digestOf(JSON.stringify(texts));
+    const digests = texts.map(digestOf);
+    const asked = { ...settingsOf(file, digest, flags), digests, ...(this.#isOfFile && { pluscal: undefined }) };
+    if (from !== undefined && from.fileHead.asked.digest !== digest) {
+      const saved = from.fileHead.asked;
+      const isSameSpec = saved.path === asked.path || saved.file === asked.file;
+      const changed = paths.find((_, index) => saved.digests?.[index] !== digests[index]) ?? file;
+      throw isSameSpec ? changedSpec(from.path, changed) : otherSpec(from.path, saved.path, file);
     }
-  };
-  let writer: CheckpointSaver | undefined;
-  const onRestored = (): void => {
-    writer?.restartInterval();
-    listener.onRestored?.();
-  };
-  const open = (name: string) => opened[opened.push(orClose(() => new OpenCheckpoint(name, onRestored))) - 1];
-  const resumed = resume === undefined ? undefined : open(resume);
-  const from = hasCheckpoint && !anew ? open(path) : resumed;
-  const spec = resumed === undefined ? (file ?? "") : specPathOf(resumed.fileHead.asked, file);
-  // Release 0.3.0 checked the translation in the file, even a stale one.
-  const isOfFile =
-    from !== undefined &&
-    languageOfFile(spec) === "tla" &&
-    !from.fileHead.asked.pluscal &&
-    command.pluscal !== "algorithm";
-  const given = isOfFile ? { ...command, pluscal: undefined } : command;
-  const flags = resumed === undefined ? given : orClose(() => restoreFlags(resumed, given));
-  return {
-    file: spec,
-    flags: isOfFile ? { ...flags, pluscal: "file" } : flags,
-    from,
-    get writer() {
-      return writer;
-    },
-    begin(files, paths) {
-      const texts = files.map(withoutAdditions);
-      const digest = digestOf(JSON.stringify(texts));
-      const digests = texts.map(digestOf);
-      const settings = { ...settingsOf(spec, digest, flags), digests, ...(isOfFile && { pluscal: undefined }) };
-      if (from !== undefined && from.fileHead.asked.digest !== digest) {
-        const saved = from.fileHead.asked;
-        const isSameSpec = saved.path === settings.path || saved.file === settings.file;
-        const changed = paths.find((_, index) => saved.digests?.[index] !== digests[index]) ?? spec;
-        throw isSameSpec ? changedSpec(from.path, changed) : otherSpec(from.path, saved.path, spec);
-      }
-      if (from !== undefined && from !== resumed) {
-        refuseDifferentOptions(from, settings);
-        const gain = mayBeSlow(from)
-          ? " With `symmetric` and wide numbers, that can be much faster in this release."
-          : "";
-        listener.onNotice(`Resuming the checkpoint ${sanitize(path)}. To start again, add --anew.${gain}`);
-      }
-      const onSaving = (isSaved: boolean | undefined): void => {
-        // A search that starts again has not read its checkpoint to the end.
-        close();
-        listener.onSaving?.(isSaved);
-      };
-      writer = new CheckpointSaver(path, every, { version: readVersion(), asked: settings }, { ...listener, onSaving });
-    },
-    finish(result) {
-      close();
-      if (!isUnfinished(result)) writer?.remove();
-    },
-    explainStall: (result, seconds) =>
-      from && seconds !== undefined ? explainStall(result, from, writer?.position) : "",
-    close,
-  };
+    if (from !== undefined && from !== this.#resumed) {
+      refuseDifferentOptions(from, asked);
+      const gain = mayBeSlow(from)
+        ? " With `symmetric` and wide numbers, that can be much faster in this release."
+        : "";
+      listener.onNotice(`Resuming the checkpoint ${sanitize(path)}. To start again, add --anew.${gain}`);
+    }
+    const onSaving = (isSaved: boolean | undefined): void => {
+      // A search that starts again has not read its checkpoint to the end.
+      this.close();
+      listener.onSaving?.(isSaved);
+    };
+    this.writer = new CheckpointSaver(path, every, { version: readVersion(), asked }, { ...listener, onSaving });
+  }
+
+  /** Removes the checkpoint if the check is complete. */
+  finish(result: CheckResult): void {
+    this.close();
+    if (!isUnfinished(result)) this.writer?.remove();
+  }
+
+  /** Returns a line if a resumed check did not advance within its limit of `seconds`, and otherwise "". */
+  explainStall(result: CheckResult, seconds: number | undefined): string {
+    if (this.from === undefined || seconds === undefined) return "";
+    if (!isResumable(result) || result.renumberingAttempt?.seconds !== undefined) return "";
+    const cut = result.cut ?? undecidedCaveatOf("hidden race", result)?.details?.cut;
+    const start = positionOf(this.from.head);
+    if ((cut !== undefined && cut.kind !== "time") || (this.writer?.position ?? start) !== start) return "";
+    const cause = result.exact ? "Loading it and any check of liveness" : "Loading it and the next steps";
+    return `This run got no further than its checkpoint. ${cause} must fit into one run: raise the time limit.\n`;
+  }
+
+  close(): void {
+    this.#resumed?.close();
+    this.from?.close();
+  }
 }
 
 /** True if a release before 0.10.0 has chosen the representatives of orbits. The resumed search has to keep its way. */
 function mayBeSlow({ head, fileHead }: OpenCheckpoint): boolean {
   return head.reduced === true && /^0\.\d\./.test(fileHead.version);
-}
-
-function explainStall(result: CheckResult, from: OpenCheckpoint, position: string | undefined): string {
-  if (!isResumable(result) || result.renumberingAttempt?.seconds !== undefined) return "";
-  const cut = result.cut ?? undecidedCaveatOf("hidden race", result)?.details?.cut;
-  const start = positionOf(from.head);
-  if ((cut !== undefined && cut.kind !== "time") || (position ?? start) !== start) return "";
-  const cause = result.exact ? "Loading it and any check of liveness" : "Loading it and the next steps";
-  return `This run got no further than its checkpoint. ${cause} must fit into one run: raise the time limit.\n`;
 }
 
 /** Returns a text that changes as a check advances. */
@@ -210,7 +195,7 @@ export class CheckpointSaver implements CheckpointWriter {
 
   /** Marks later checkpoints as those of an algorithm. Without a result, the translation in its file has held. */
   noteFileChecked(ofFile?: CheckResult): void {
-    const mark = ofFile ? { ofFile: ofFile } : { asked: { ...this.#head.asked, hasFileHeld: true } };
+    const mark = ofFile ? { ofFile } : { asked: { ...this.#head.asked, hasFileHeld: true } };
     this.#head = { ...this.#head, ...mark };
   }
 

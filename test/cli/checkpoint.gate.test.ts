@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, it, vi } from "vitest";
 import { OpenCheckpoint, saveCheckpoint } from "../../src/node/checkpoint-file.js";
 import { type CheckFlags, restoreFlags, specPathOf } from "../../src/node/result-options.js";
-import { CheckpointSaver, openResumableCheck } from "../../src/node/resumable-check.js";
+import { CheckpointSaver, ResumableCheck } from "../../src/node/resumable-check.js";
 import type { CheckSettings } from "../../src/node/saved-file-types.js";
 import type { SearchHead } from "../../src/speed/search/packed/checkpoint.js";
 import { temporaryFolder } from "../support/files.js";
@@ -117,7 +117,7 @@ describe("a checkpoint", () => {
     onTestFinished(() => clock.mockRestore());
     const checkpoint = join(temporaryFolder(), "a.saved");
     const begin = () => {
-      const check = openResumableCheck("a.steps", { checkpoint, every: 1 }, { onNotice: () => {} });
+      const check = new ResumableCheck("a.steps", { checkpoint, every: 1 }, { onNotice: () => {} });
       check.begin(["spec A"], ["a.steps"]);
       return check;
     };

@@ -7,7 +7,7 @@ import { modelOf, RUN_FILE, readRun } from "../../src/cli/cluster/run-files.js";
 import { present } from "../../src/core/base/present.js";
 import { check } from "../../src/features/assembly/check.js";
 import { createJson } from "../../src/features/cluster/files.js";
-import { openResumableCheck } from "../../src/node/resumable-check.js";
+import { ResumableCheck } from "../../src/node/resumable-check.js";
 import { root } from "../support/command.js";
 import { temporaryFolder } from "../support/files.js";
 
@@ -54,7 +54,7 @@ test("stored texts without a choice keep their outdated translation, and the ver
 test("a checkpoint without a choice is resumed with `--pluscal file`, and never with the algorithm", () => {
   const choiceFor = (pluscal?: "auto" | "file" | "algorithm") => {
     const settings = { resume: join(release, "checkpoints/tla_plain.saved"), checkpoint: join(folder, "new"), pluscal };
-    const opened = openResumableCheck(undefined, settings, { onNotice: () => {} });
+    const opened = new ResumableCheck(undefined, settings, { onNotice: () => {} });
     opened.close();
     return opened.flags.pluscal;
   };
