@@ -1,11 +1,9 @@
 import {
   accessSync,
-  closeSync,
   constants,
   existsSync,
   fstatSync,
   lstatSync,
-  openSync,
   readdirSync,
   readSync,
   realpathSync,
@@ -17,7 +15,7 @@ import { UNDECODABLE } from "../core/base/source.js";
 import type { Read } from "../core/base/sources/read-log.js";
 import { suggest } from "../core/base/suggest.js";
 import { languageOfFile } from "../core/contracts/language.js";
-import { followLinks, isOpenAs, type ReplaceOptions, replaceFile, writeFully } from "./atomic-write.js";
+import { followLinks, isOpenAs, type ReplaceOptions, replaceFile, withOpenFile, writeFully } from "./atomic-write.js";
 import { attempt } from "./attempt.js";
 import { decodeLoosely, isBinary, isValid, REPLACEMENT, refuseInvalid } from "./decode-text.js";
 import {
@@ -88,21 +86,19 @@ function decodeTla(bytes: Buffer, path: string): string {
  * @throws CallError E0701 to E0703, E0707
  */
 export function readBytes(path: string, limit: number, onSize?: OnSize): Buffer {
-  let file: number | undefined;
   noteInput(path);
   try {
-    file = openSync(path, "r");
-    const stat = fstatSync(file);
-    if (stat.isDirectory()) throw folderGiven(path, findLikelyModule(path));
-    if (!stat.isFile() && !stat.isFIFO()) throw unreadable(path, "not a regular file");
-    if (stat.size > limit) throw tooLarge(path, stat.size, limit);
-    const bytes = readUpTo(file, limit + 1, stat.size, onSize);
-    if (bytes.length > limit) throw tooLarge(path, undefined, limit);
-    return bytes;
+    return withOpenFile(path, "r", (file) => {
+      const stat = fstatSync(file);
+      if (stat.isDirectory()) throw folderGiven(path, findLikelyModule(path));
+      if (!stat.isFile() && !stat.isFIFO()) throw unreadable(path, "not a regular file");
+      if (stat.size > limit) throw tooLarge(path, stat.size, limit);
+      const bytes = readUpTo(file, limit + 1, stat.size, onSize);
+      if (bytes.length > limit) throw tooLarge(path, undefined, limit);
+      return bytes;
+    });
   } catch (error) {
     throw readError(path, error);
-  } finally {
-    if (file !== undefined) closeSync(file);
   }
 }
 
