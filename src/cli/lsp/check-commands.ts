@@ -3,6 +3,7 @@ import {
   type CodeAction,
   type CodeLens,
   CodeLensRefreshRequest,
+  type Command,
   type Connection,
   type Diagnostic,
   type InitializeParams,
@@ -14,7 +15,6 @@ import {
 } from "vscode-languageserver/node";
 import { languageOfFile } from "../../core/contracts/language.js";
 import { referencesIn } from "../../core/language/syntax/references.js";
-import type { TextRange } from "../../index.js";
 import { CheckProcess, type CheckRequest } from "./check-process.js";
 import { followData } from "./data-stamps.js";
 import type { Documents } from "./documents.js";
@@ -47,9 +47,7 @@ export class CheckCommands {
     connection.onCodeLens(({ textDocument }) => {
       const uri = documents.use(textDocument.uri);
       if (uri === undefined) return [];
-      return modelsOf(documents, uri).flatMap((model) =>
-        lensesOf(documents.toClientUri(uri), model, this.#state(uri, model.name)),
-      );
+      return modelsOf(documents, uri).flatMap((model) => this.#lenses(uri, model));
     });
   }
 
@@ -83,14 +81,37 @@ export class CheckCommands {
     this.#verdicts.delete(normalizeUri(uri));
   }
 
-  actions(uri: string, range: Range): CodeAction[] {
-    const { documents } = this;
-    return checkActions(documents.toClientUri(uri), modelsOf(documents, uri), range, (model) =>
-      this.#running.has(keyOf(uri, model)),
-    );
+  /** Offers the check of a model whose declaration touches a range, for editors without lenses. */
+  actions(uri: string, { start, end }: Range): CodeAction[] {
+    return modelsOf(this.documents, uri)
+      .filter(({ range }) => range.start.line <= end.line && start.line <= range.end.line)
+      .map(({ name }) => {
+        const subject = name === undefined ? "this spec" : `model ${name}`;
+        const command = this.#command(uri, name, `Check ${subject}`, `Cancel the check of ${subject}`);
+        return { title: command.title, command };
+      });
   }
 
-  #state(uri: string, model: string | undefined): ModelState {
+  /** Returns the lenses of a model: one that checks it or cancels the check, and one with the verdict. */
+  #lenses(uri: string, { name, range }: ListedModel): CodeLens[] {
+    const start = { start: range.start, end: range.start };
+    // All models of a TLA+ module share one line.
+    const suffix = name !== undefined && languageOfFile(this.documents.toClientUri(uri)) === "tla" ? ` ${name}` : "";
+    const act = { range: start, command: this.#command(uri, name, `Check${suffix}`, `Cancel${suffix}`) };
+    const { text } = this.#state(uri, name);
+    return text === undefined ? [act] : [act, { range: start, command: { title: text, command: "" } }];
+  }
+
+  /** Returns the command that starts the check of a model, or that cancels it if it runs. */
+  #command(uri: string, model: string | undefined, toStart: string, toCancel: string): Command {
+    const [title, command] = this.#running.has(keyOf(uri, model))
+      ? [toCancel, commands.cancel]
+      : [toStart, commands.start];
+    return { title, command, arguments: [this.documents.toClientUri(uri), ...(model === undefined ? [] : [model])] };
+  }
+
+  /** The text of a lens about a check is its progress, or the verdict. */
+  #state(uri: string, model: string | undefined): { isRunning: boolean; text: string | undefined } {
     const check = this.#running.get(keyOf(uri, model));
     return { isRunning: check !== undefined, text: check ? check.progress : this.#verdicts.get(uri)?.get(model)?.text };
   }
@@ -190,45 +211,4 @@ function verdictOf(report: CheckReport, texts: Verdict["texts"], began: number):
 
 function keyOf(uri: string, model = ""): string {
   return `${uri} ${model}`;
-}
-
-/** The text of a lens about a check: its progress, or the verdict. */
-export interface ModelState {
-  readonly isRunning: boolean;
-  readonly text: string | undefined;
-}
-
-/** Returns the lenses of a model: one that checks it or cancels the check, and one with the verdict. */
-function lensesOf(uri: string, { name, range }: ListedModel, { isRunning, text }: ModelState): CodeLens[] {
-  const start = { start: range.start, end: range.start };
-  const command = isRunning ? commands.cancel : commands.start;
-  // All models of a TLA+ module share one line.
-  const suffix = name !== undefined && languageOfFile(uri) === "tla" ? ` ${name}` : "";
-  const act = {
-    range: start,
-    command: { title: (isRunning ? "Cancel" : "Check") + suffix, command, arguments: argumentsFor(uri, name) },
-  };
-  return text === undefined ? [act] : [act, { range: start, command: { title: text, command: "" } }];
-}
-
-/** Offers the check of a model whose declaration touches a range, for editors without lenses. */
-function checkActions(
-  uri: string,
-  models: readonly ListedModel[],
-  { start, end }: TextRange,
-  isChecking: (model: string | undefined) => boolean,
-): CodeAction[] {
-  return models
-    .filter(({ range }) => range.start.line <= end.line && start.line <= range.end.line)
-    .map(({ name }) => {
-      const isRunning = isChecking(name);
-      const subject = name === undefined ? "this spec" : `model ${name}`;
-      const title = `${isRunning ? "Cancel the check of" : "Check"} ${subject}`;
-      const command = isRunning ? commands.cancel : commands.start;
-      return { title, command: { title, command, arguments: argumentsFor(uri, name) } };
-    });
-}
-
-function argumentsFor(uri: string, model: string | undefined): string[] {
-  return model === undefined ? [uri] : [uri, model];
 }

@@ -167,18 +167,18 @@ export class Documents {
   /** Outside of the workspace, only the spec's own folder is listed, because it may be a whole home folder. */
   #listRefinable(uri: string): readonly string[] {
     const path = pathOf(uri);
-    if (path === undefined) return [];
-    const root = this.#rootOf(path);
-    return listSpecs(root, ".steps", this.#folders.includes(root)).map((each) => uriOf(each));
+    return path === undefined ? [] : this.#listBelow(this.#rootOf(path), ".steps");
   }
 
   /** Lists the workspace, and the folders of the open specs outside of it. */
   #listSpecs(ending: string): readonly string[] {
     const paths = this.uris.flatMap((uri) => pathOf(uri) ?? []);
     const roots = new Set([...this.#folders, ...paths.map((path) => this.#rootOf(path))]);
-    return [...roots]
-      .flatMap((root) => listSpecs(root, ending, this.#folders.includes(root)))
-      .map((path) => uriOf(path));
+    return [...roots].flatMap((root) => this.#listBelow(root, ending));
+  }
+
+  #listBelow(root: string, ending: string): readonly string[] {
+    return listSpecs(root, ending, this.#folders.includes(root)).map((path) => uriOf(path));
   }
 }
 
