@@ -135,7 +135,7 @@ async function testFiles(
   /** The results of a terminated thread. */
   const before = (termination()?.tested ?? []) as readonly Tried[];
   let count = 0;
-  const remaining: Pick<TestCase, "file" | "model" | "run" | "constants">[] = [];
+  const remaining: TestCase[] = [];
   const excluded: SkippedTest[] = [];
   for (const file of files) {
     if (isOver()) {
@@ -162,8 +162,7 @@ async function testFiles(
         continue;
       }
       if ("assumption" in tested && --allowed > 0) {
-        const { file, model, run, constants } = each;
-        excluded.push({ file, model, run, constants, reason: tested.assumption });
+        excluded.push(skip(each, tested.assumption));
         if (previous === undefined) print(formatSkipped(formatName(each), tested.assumption, style));
         continue;
       }
@@ -205,13 +204,7 @@ async function testFiles(
       names.map((name) => ({ file, model: `claim ${name}`, reason: `no model checks ${name}` })),
     ),
     ...excluded,
-    ...remaining.map(({ file, model, run, constants }) => ({
-      file,
-      model,
-      run,
-      constants,
-      reason: "not run, because the tests were stopped",
-    })),
+    ...remaining.map((each) => skip(each, "not run, because the tests were stopped")),
     ...ownSkipped.map((each) => ({ ...each, model: basename(each.file) })),
   ];
   if (command.format === "json") writeOut(formatTestJson(outcomes, untested));
@@ -220,6 +213,10 @@ async function testFiles(
   if (hasInvalidSpec) return status.wrong;
   if (hasFailure) return status.fails;
   return isOver() || hasUndecided ? status.incomplete : status.done;
+}
+
+function skip({ file, model, run, constants }: TestCase, reason: string): SkippedTest {
+  return { file, model, run, constants, reason };
 }
 
 function formatSkipped(name: string, reason: string, style: Style): string {

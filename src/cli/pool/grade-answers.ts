@@ -41,9 +41,8 @@ export function findSubmissions(paths: readonly string[], search: Search): Submi
       : isClass(only, search)
         ? readClass(only, search)
         : [readStudent(only, search)];
-  const counts = new Map<string, number>();
-  for (const { name } of found) counts.set(name, (counts.get(name) ?? 0) + 1);
-  return found.map((each) => (counts.get(each.name) === 1 ? each : { ...each, name: each.file }));
+  const namesakes = Map.groupBy(found, ({ name }) => name);
+  return found.map((each) => (namesakes.get(each.name)?.length === 1 ? each : { ...each, name: each.file }));
 }
 
 function isTeachers(path: string, { lab, output }: Search): boolean {

@@ -83,7 +83,7 @@ export class Graph {
   readonly bounds: TestBounds | undefined;
   readonly #store: VisitedSet<unknown>;
   readonly #named = new Map<string, NamedCall>();
-  readonly #byCall = new Map<Node, ReadonlyMap<string, readonly Edge[]>>();
+  readonly #byCall = new Map<Node, ReadonlyMap<NamedCall, readonly Edge[]>>();
   readonly #byChoices = new Map<string, ReadonlyMap<string, readonly Edge[]>>();
   readonly #choices = new Map<Node, readonly (readonly NamedValue[])[]>();
 
@@ -122,11 +122,8 @@ export class Graph {
   /** Returns the edges of a call out of a state: its outcomes. */
   outcomes(node: Node, call: NamedCall): readonly Edge[] {
     if (node.edges.length < 16) return node.edges.filter((edge) => edge.call === call);
-    return (
-      this.#byCall
-        .getOrInsertComputed(node, ({ edges }) => groupBy(edges, (edge) => `${edge.call.id}`))
-        .get(`${call.id}`) ?? []
-    );
+    const byCall = this.#byCall.getOrInsertComputed(node, ({ edges }) => Map.groupBy(edges, (edge) => edge.call));
+    return byCall.get(call) ?? [];
   }
 
   /** Returns the outcomes out of a state that agree with an edge in its call and in some of its choices. */

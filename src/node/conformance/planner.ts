@@ -142,7 +142,7 @@ export function* plan(root: Node, goal: Goal): Plan {
   };
 
   function* walk(target: Position): Plan {
-    let route: Route | undefined = routeTo(target, ({ before }) => before);
+    let route: Route | undefined = routeTo(target);
     let position = start;
     for (let left = route.size + Math.max(PATH_LENGTH, route.size); left > 0;) {
       if (position === target) route = undefined;
@@ -172,8 +172,8 @@ export function* plan(root: Node, goal: Goal): Plan {
   }
 }
 
-function routeTo(target: Position, before: (position: Position) => Position["before"]): Route {
+function routeTo(target: Position): Route {
   const route: Route = new Map();
-  for (let hop = before(target); hop !== undefined; hop = before(hop.position)) route.set(hop.position, hop.edge);
+  for (let hop = target.before; hop !== undefined; hop = hop.position.before) route.set(hop.position, hop.edge);
   return route;
 }
