@@ -92,17 +92,16 @@ function writeAll(file: number, head: SavedHead, pieces: Iterable<Uint8Array>): 
 }
 
 export class OpenCheckpoint implements Checkpoint {
-  readonly path: string;
   readonly fileHead: SavedHead;
   readonly #file: number;
   readonly #reader: BlockReader;
-  readonly #onEnd: (() => void) | undefined;
   #isOpen = true;
 
   /** @throws CallError if the file does not exist, is no checkpoint, has a newer format, or is damaged */
-  constructor(path: string, onEnd?: () => void) {
-    this.#onEnd = onEnd;
-    this.path = path;
+  constructor(
+    readonly path: string,
+    private readonly onEnd?: () => void,
+  ) {
     this.#file = this.#describeErrors(() => openSync(path, "r"));
     this.#reader = new BlockReader(this.#file);
     try {
@@ -136,7 +135,7 @@ export class OpenCheckpoint implements Checkpoint {
   end(): void {
     this.#describeErrors(() => this.#reader.end());
     this.close();
-    this.#onEnd?.();
+    this.onEnd?.();
   }
 
   damaged(what: string): CallError {

@@ -108,11 +108,7 @@ export function compileTlaInput(input: SpecInput): Promise<FileCompilation<Outli
 async function compileModules(
   root: Omit<SpecInput, "modules">,
   find: (module: string) => SpecInput["config"] | undefined,
-  others: Pick<
-    CompileTlaOptions,
-    "host" | "data" | "folders" | "findJavaClass" | "listSiblings" | "onPrint" | "isStored" | "seed" | "mode"
-  > &
-    Pick<SpecOptions, "each" | "isListing" | "varying"> = {},
+  others: Partial<CompileTlaOptions> & Pick<SpecOptions, "each" | "isListing" | "varying">,
   observer?: () => void,
 ): Promise<FileCompilation<Outline>> {
   const { compileTla } = await loadTla();

@@ -93,7 +93,7 @@ export function clusterFor(compilation: FileCompilation<Outline>, flags: Flags):
   const check = async (model: Outline, options: CheckOptions): Promise<CheckResult> => {
     const connection = await connectForJobs(present(flags.cluster));
     try {
-      return await new Watch(connection, flags, wantedRun(compilation, flags)).check(model, options);
+      return await new Watch(connection, present(flags.store), wantedRun(compilation, flags)).check(model, options);
     } catch (error) {
       if (!(error instanceof Unsupported)) throw error;
       throw notOnCluster(error.construct, "check the spec on one machine");
@@ -160,9 +160,6 @@ async function verifyManifests(store: Store, run: Run, search: number, open: num
 }
 
 class Watch {
-  readonly #connection: Connection;
-  readonly #location: string;
-  readonly #wanted: Run;
   #opened: { readonly store: Store; readonly run: Run } | undefined;
   readonly #searches: { readonly jobs: Jobs; readonly files: SearchFiles }[] = [];
   readonly #said = new Set<string>();
@@ -170,15 +167,15 @@ class Watch {
   /** What the check has said to be missing, since it last saw a worker. */
   #silence: "worker" | "queue" | undefined;
 
-  constructor(connection: Connection, flags: Flags, wanted: Run) {
-    this.#connection = connection;
-    this.#location = present(flags.store);
-    this.#wanted = wanted;
-  }
+  constructor(
+    private readonly connection: Connection,
+    private readonly location: string,
+    private readonly wanted: Run,
+  ) {}
 
   async check(model: Outline, given: CheckOptions): Promise<CheckResult> {
     // `#open` reports a store that cannot be read.
-    const read = async () => readRun(openStore(this.#location));
+    const read = async () => readRun(openStore(this.location));
     const stored = await read().catch(() => undefined);
     const options = { ...given, hasOldResets: hasOldResets(stored) };
     const begin = async (expander: Expander, isReduced: boolean): Promise<RemoteSearch> => {
@@ -197,7 +194,7 @@ class Watch {
       return this.#begin(this.#opened.store, this.#opened.run, own, acceptedFingerprints(expander, reduced));
     };
     try {
-      const result = await checkOnCluster(model, options, begin, representativesOf(stored ?? this.#wanted));
+      const result = await checkOnCluster(model, options, begin, representativesOf(stored ?? this.wanted));
       await this.#conclude(result).catch((error: Error) => this.#say(`The search is not tidied up: ${error.message}.`));
       return result;
     } finally {
@@ -206,15 +203,15 @@ class Watch {
   }
 
   async #open(model: Outline): Promise<{ readonly store: Store; readonly run: Run }> {
-    const store = openStore(this.#location);
+    const store = openStore(this.location);
     if ((await readRun(store)) === undefined) {
       await requireConditionalWrites(store);
-      await createJson(store, RUN_FILE, { ...this.#wanted, hasOldResets: false } satisfies Run);
+      await createJson(store, RUN_FILE, { ...this.wanted, hasOldResets: false } satisfies Run);
     }
     const run = present(await readRun(store));
-    const difference = differenceOf(run, this.#wanted, model);
-    if (difference !== undefined) throw otherSearch(this.#location, difference);
-    if (run.id !== this.#wanted.id) this.#say(`Attached to the search in ${this.#location}.`);
+    const difference = differenceOf(run, this.wanted, model);
+    if (difference !== undefined) throw otherSearch(this.location, difference);
+    if (run.id !== this.wanted.id) this.#say(`Attached to the search in ${this.location}.`);
     await store.remove([markName(run, "stopped")]);
     return { store, run };
   }
@@ -225,7 +222,7 @@ class Watch {
     if ((await readJson(store, name)) === undefined) await createJson(store, name, own);
     const stored = await readJson<SearchFile>(store, name);
     if (stored === undefined || !accepted.includes(stored.fingerprint)) throw otherCode(run.version);
-    const [jobs, files] = [new Jobs(this.#connection, run, search), filesOfSearch(store, run, search)];
+    const [jobs, files] = [new Jobs(this.connection, run, search), filesOfSearch(store, run, search)];
     this.#searches.push({ jobs, files });
     const openLevel = async (): Promise<number> => ((await files.latest())?.level ?? -1) + 1;
     const failureOf = async (end: Awaited<ReturnType<Jobs["endOf"]>>): Promise<string | undefined> =>
@@ -248,14 +245,14 @@ class Watch {
       if (performance.now() - rest.since > rest.patience) {
         rest.patience *= 2;
         await verifyManifests(store, run, search, open);
-        void whyNoJobs(this.#connection).then((reason) => reason && this.#say(`The check waits, because ${reason}.`));
+        void whyNoJobs(this.connection).then((reason) => reason && this.#say(`The check waits, because ${reason}.`));
       }
       asked ??= ask(open).finally(() => {
         asked = undefined;
       });
       let refusal: string | undefined;
       const noteRefusal = (error: unknown): undefined => {
-        refusal = explainReply(this.#connection.name, error);
+        refusal = explainReply(this.connection.name, error);
       };
       const [members, end] = (await orSilence(asked, 5 * POLL_MS).catch(noteRefusal)) ?? [];
       if (refusal !== undefined) this.#say(`The check waits, because ${refusal}.`);
@@ -287,8 +284,8 @@ class Watch {
     if ((await store.get(markName(run, "finished"))) !== undefined && (await files.latest())?.end === undefined)
       throw new StoreError("the last manifest of the finished search is missing from the store");
     this.#silence = silence;
-    const { name } = this.#connection;
-    const start = `everystep worker --cluster ${name} --store ${quoteForShell(this.#location)}`;
+    const { name } = this.connection;
+    const start = `everystep worker --cluster ${name} --store ${quoteForShell(this.location)}`;
     const cause = hasQueue ? `No worker is running for this queue and store` : `The queue ${name} does not answer`;
     writeError(`${sanitize(`${cause}, so the check waits.${hasQueue ? ` To start one: ${start}` : ""}`)}\n`);
   }
@@ -300,11 +297,11 @@ class Watch {
       await store.create(markName(run, "finished"), new Uint8Array(0));
       const names = await store.list(`${run.id}/`);
       await store.remove(names.filter((name) => /\/out-\d+\//.test(name)));
-      await orSilence(removeKeys(this.#connection, run.id));
+      await orSilence(removeKeys(this.connection, run.id));
     } else if (cut.kind !== "cluster") {
       const asked = this.#searches.at(-1)?.jobs.members();
       const members = asked && (await orSilence(asked).catch(() => undefined));
-      const command = (what: string): string => `everystep cluster ${what} --store ${quoteForShell(this.#location)}`;
+      const command = (what: string): string => `everystep cluster ${what} --store ${quoteForShell(this.location)}`;
       const again = "and the same command attaches again";
       if (members?.length) this.#say(`The workers go on, ${again}. To stop them: ${command("stop")}`);
       else this.#say(`The search stays in the store, ${again}. To remove it: ${command("remove")}`);

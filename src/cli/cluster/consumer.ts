@@ -14,9 +14,6 @@ export interface ConsumerSetup {
 
 /** Runs the jobs of a queue, one at a time. Raising the concurrency of a `Worker` has no effect until a job ends. */
 export class Consumer<T> {
-  readonly #setup: ConsumerSetup;
-  readonly #queue: string;
-  readonly #process: (job: Job<T>, signal: AbortSignal) => Promise<unknown>;
   /** Undefined after an error, until the next tick. */
   #worker: Worker<T> | undefined;
   #closed: Promise<void> | undefined;
@@ -24,16 +21,17 @@ export class Consumer<T> {
   #idleSince = 0;
 
   /** @param process its signal is aborted if the job is abandoned. Its result then does not count. */
-  constructor(setup: ConsumerSetup, queue: string, process: (job: Job<T>, signal: AbortSignal) => Promise<unknown>) {
-    this.#setup = setup;
-    this.#queue = queue;
-    this.#process = process;
+  constructor(
+    private readonly setup: ConsumerSetup,
+    private readonly queue: string,
+    private readonly process: (job: Job<T>, signal: AbortSignal) => Promise<unknown>,
+  ) {
     this.#open();
   }
 
   /** Must be called regularly, while the queue answers. */
   tick(): void {
-    const isIdle = this.#running === undefined && performance.now() - this.#idleSince > IDLE_LEASES * this.#setup.lease;
+    const isIdle = this.#running === undefined && performance.now() - this.#idleSince > IDLE_LEASES * this.setup.lease;
     if (isIdle) this.#discard();
     if (this.#worker === undefined && this.#closed === undefined) this.#open();
   }
@@ -54,7 +52,7 @@ export class Consumer<T> {
   }
 
   #open(): void {
-    const { connection, prefix, lease, onError } = this.#setup;
+    const { connection, prefix, lease, onError } = this.setup;
     const { Worker, WaitingError } = connection.bullmq;
     const options = {
       connection: connection.redis,
@@ -78,7 +76,7 @@ export class Consumer<T> {
       onError(error);
       if (worker === this.#worker && this.#running === undefined) this.#discard();
     };
-    const worker: Worker<T> = new Worker<T>(this.#queue, process, options)
+    const worker: Worker<T> = new Worker<T>(this.queue, process, options)
       .on("error", rest)
       .on("lockRenewalFailed", () => this.#running?.abandon.abort());
     this.#worker = worker;
@@ -90,7 +88,7 @@ export class Consumer<T> {
     const abandon = new AbortController();
     const ended = new Promise<{ readonly result: unknown } | undefined>((resolve, reject) => {
       abandon.signal.addEventListener("abort", () => resolve(undefined));
-      this.#process(job, abandon.signal).then((result) => resolve({ result }), reject);
+      this.process(job, abandon.signal).then((result) => resolve({ result }), reject);
     });
     this.#running = { abandon, ended };
     try {

@@ -63,30 +63,27 @@ async function leave(signal: string, end: AbortController): Promise<void> {
 }
 
 class WorkerProcess {
-  readonly #flags: WorkerFlags;
-  readonly #connection: Connection;
-  readonly #store: Store;
-  /** Its reason is a sentence, or an error. */
-  readonly #end: AbortController;
   readonly #resources: { readonly workers: number; readonly memory: number };
   #lastLine = "";
 
-  constructor(flags: WorkerFlags, connection: Connection, store: Store, end: AbortController) {
+  constructor(
+    private readonly flags: WorkerFlags,
+    private readonly connection: Connection,
+    private readonly store: Store,
+    /** Its reason is a sentence, or an error. */
+    private readonly end: AbortController,
+  ) {
     const memory = flags.memory ?? defaultMemory().bytes;
-    this.#flags = flags;
-    this.#connection = connection;
-    this.#store = store;
-    this.#end = end;
     this.#resources = { memory, workers: threadsWithin(memory, flags.workers ?? countCores()) };
   }
 
   async run(): Promise<void> {
     const run = await this.#repeat(WAIT_MS, async () => {
-      const found = await readRun(this.#store);
-      if (found !== undefined && (await this.#store.get(markName(found, "stopped"))) === undefined) return found;
-      return this.#log(`Waits for a search in ${this.#flags.store}.`);
+      const found = await readRun(this.store);
+      if (found !== undefined && (await this.store.get(markName(found, "stopped"))) === undefined) return found;
+      return this.#log(`Waits for a search in ${this.flags.store}.`);
     });
-    for (let search = 0; run !== undefined && !this.#end.signal.aborted; search++) {
+    for (let search = 0; run !== undefined && !this.end.signal.aborted; search++) {
       const file = await this.#repeat(WAIT_MS, async () =>
         (await this.#isOver(run)) ? undefined : this.#find(run, search),
       );
@@ -95,18 +92,18 @@ class WorkerProcess {
   }
 
   async #work(run: Run, search: number, { isReduced, fingerprint }: SearchFile): Promise<void> {
-    const connection = this.#connection;
-    const files = filesOfSearch(this.#store, run, search);
-    const lease = Math.round(1000 * (this.#flags.lease ?? DEFAULT_LEASE));
+    const connection = this.connection;
+    const files = filesOfSearch(this.store, run, search);
+    const lease = Math.round(1000 * (this.flags.lease ?? DEFAULT_LEASE));
     const member = { id: randomUUID(), threads: this.#resources.workers, lease };
     const jobs = new Jobs(connection, run, search);
-    const setup = { store: this.#flags.store, run, search, isReduced, spill: this.#flags.spill };
-    const threads = new Threads(setup, this.#resources, (cause) => this.#end.abort(cause));
+    const setup = { store: this.flags.store, run, search, isReduced, spill: this.flags.spill };
+    const threads = new Threads(setup, this.#resources, (cause) => this.end.abort(cause));
     const shift = new Shift({ connection, jobs, run, files, threads, member, log: (text) => this.#log(text) });
     let isReady = false;
     void Promise.all([threads.haveFingerprint(fingerprint), setTimeout(GATHER_MS)]).then(([isSame]) => {
       isReady = isSame;
-      if (!isSame) this.#end.abort(otherCode(run.version));
+      if (!isSame) this.end.abort(otherCode(run.version));
     });
     let tick: Promise<unknown> | undefined;
     const attempt = async (): Promise<true | undefined> => {
@@ -129,31 +126,31 @@ class WorkerProcess {
         }),
     );
     await orSilence(shift.end());
-    if (this.#end.signal.reason === ENDED) await orSilence(removeKeys(connection, run.id)).catch(() => undefined);
+    if (this.end.signal.reason === ENDED) await orSilence(removeKeys(connection, run.id)).catch(() => undefined);
   }
 
   #find(run: Run, search: number): Promise<SearchFile | undefined> {
-    return readJson<SearchFile>(this.#store, searchName(run, search));
+    return readJson<SearchFile>(this.store, searchName(run, search));
   }
 
   async #isOver(run: Run): Promise<boolean> {
-    const store = this.#store;
+    const store = this.store;
     if ((await store.get(markName(run, "finished"))) !== undefined) return this.#finish(ENDED);
     if ((await store.get(markName(run, "stopped"))) !== undefined) return this.#finish("The search was stopped.");
     return (await readRun(store))?.id !== run.id && this.#finish("The search was removed.");
   }
 
   #finish(sentence: string): true {
-    this.#end.abort(sentence);
+    this.end.abort(sentence);
     return true;
   }
 
   /** Repeats an attempt until it returns something, or the worker ends. Store and queue may fail for a while. */
   async #repeat<T>(pause: number | (() => number), attempt: () => Promise<T | undefined>): Promise<T | undefined> {
-    const { signal } = this.#end;
+    const { signal } = this.end;
     while (!signal.aborted) {
       const found = await attempt().catch((error: Error) => {
-        const source = error instanceof StoreError ? "" : `the queue ${this.#connection.name} answers: `;
+        const source = error instanceof StoreError ? "" : `the queue ${this.connection.name} answers: `;
         return this.#log(`This worker waits, because ${source}${error.message}.`);
       });
       if (found !== undefined) return found;

@@ -14,12 +14,9 @@ const MAX_BLOCK = 1 << 20;
 export class DamagedFile extends Error {}
 
 export class BlockWriter {
-  readonly #file: number;
   #number = 0;
 
-  constructor(file: number) {
-    this.#file = file;
-  }
+  constructor(private readonly file: number) {}
 
   write(bytes: Uint8Array): void {
     for (let at = 0; at < bytes.length; at += MAX_BLOCK) this.#writeBlock(bytes.subarray(at, at + MAX_BLOCK));
@@ -34,21 +31,18 @@ export class BlockWriter {
     head.writeUInt32LE(bytes.length, 0);
     head.writeUInt32LE(crc32(bytes, this.#number), 4);
     this.#number += 1;
-    writeFully(this.#file, head);
-    writeFully(this.#file, bytes);
+    writeFully(this.file, head);
+    writeFully(this.file, bytes);
   }
 }
 
 export class BlockReader {
-  readonly #file: number;
   #number = 0;
   #block = new Uint8Array(0);
   readonly #head = Buffer.alloc(HEADER_BYTES);
   readonly #buffer = new Uint8Array(MAX_BLOCK);
 
-  constructor(file: number) {
-    this.#file = file;
-  }
+  constructor(private readonly file: number) {}
 
   /** @throws DamagedFile if fewer bytes are left */
   take(into: Uint8Array): void {
@@ -81,7 +75,7 @@ export class BlockReader {
 
   #fill(into: Uint8Array): void {
     for (let done = 0; done < into.length;) {
-      const count = readSync(this.#file, into, done, into.length - done, null);
+      const count = readSync(this.file, into, done, into.length - done, null);
       if (count === 0) throw new DamagedFile("it ends too early");
       done += count;
     }
