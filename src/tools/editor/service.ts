@@ -110,181 +110,159 @@ export interface LanguageService {
 
 /** Makes a language service without documents. */
 export function createLanguageService(options: LanguageServiceOptions = {}): LanguageService {
-  return new Service(options);
-}
+  const documents = new Map<string, SpecDocument>();
+  const index = new SymbolIndex();
 
-class Service implements LanguageService {
-  readonly #documents = new Map<string, SpecDocument>();
-  readonly #index = new SymbolIndex();
-
-  constructor(readonly options: LanguageServiceOptions) {}
-
-  open(uri: string, text: string): void {
-    const known = this.#documents.get(uri);
-    if (known === undefined) this.#documents.set(uri, this.#newDocument(uri, text));
-    else known.text = text;
-    this.refresh(uri);
-  }
-
-  change(uri: string, changes: readonly ContentChange[]): void {
-    const document = this.#document(uri);
-    for (const { range, text } of changes) {
-      const before = document.source.text;
-      const { start, end } = range === undefined ? { start: 0, end: before.length } : spanOf(document.source, range);
-      document.text = before.slice(0, start) + text + before.slice(end);
-    }
-    this.refresh(uri);
-  }
-
-  close(uri: string): void {
-    this.#documents.delete(uri);
-    this.refresh(uri);
-  }
-
-  text(uri: string): string {
-    return this.#document(uri).source.text;
-  }
-
-  chooseModel(uri: string, name: string | undefined): void {
-    this.#document(uri).model = name;
-  }
-
-  diagnostics(uri: string, { includeParts = true } = {}): readonly EditorDiagnostic[] {
-    const { analysis, source } = this.#document(uri);
-    const shown = () => analysis.diagnostics.filter((each) => includeParts || !isLeftToParts(each, analysis.table));
-    return (
-      withinStack(() => editorDiagnostics(shown(), analysis.table, uri)) ??
-      editorDiagnostics([stackTooSmall()], source, uri)
-    );
-  }
-
-  importedDiagnostics(uri: string): Readonly<Record<string, readonly EditorDiagnostic[]>> {
-    const { analysis } = this.#document(uri);
-    return withinStack(() => importedDiagnostics(analysis.diagnostics, analysis.table, uri)) ?? {};
-  }
-
-  links(uri: string): readonly DocumentLink[] {
-    return linksIn(this.#document(uri));
-  }
-
-  hover(uri: string, position: TextPosition): Hover | undefined {
-    const { analysis, source } = this.#document(uri);
-    return withinStack(() => hoverAt(analysis, offsetAt(source, position)));
-  }
-
-  definition(uri: string, position: TextPosition): Location | undefined {
-    const document = this.#document(uri);
-    return withinStack(() => definitionAt(document, offsetAt(document.source, position)));
-  }
-
-  references(uri: string, position: TextPosition, { includeDeclaration = true } = {}): readonly Location[] {
-    const document = this.#document(uri);
-    const found = withinStack(() => referencesAt(document, offsetAt(document.source, position), this.#relatedSpecs()));
-    return (found ?? [])
-      .filter(({ isDeclaration }) => includeDeclaration || !isDeclaration)
-      .map(({ uri, range }) => ({ uri, range }));
-  }
-
-  highlights(uri: string, position: TextPosition): readonly TextRange[] {
-    const { analysis, source } = this.#document(uri);
-    const named = withinStack(() => analysis.nameAt(offsetAt(source, position)))?.named;
-    return named === undefined ? [] : analysis.occurrencesOf(named).map(({ span }) => rangeOf(source, span));
-  }
-
-  rename(uri: string, position: TextPosition, newName: string): Renaming {
-    const document = this.#document(uri);
-    const offset = offsetAt(document.source, position);
-    return (
-      withinStack(() => renameAt(document, offset, newName, this.#relatedSpecs())) ?? {
-        refused: stackTooSmall().message,
-      }
-    );
-  }
-
-  symbols(uri: string): readonly DocumentSymbol[] {
-    const { analysis, source } = this.#document(uri);
-    return symbolsIn(analysis.parsed.spec, source);
-  }
-
-  workspaceSymbols(query: string): readonly WorkspaceSymbol[] {
-    const documents = this.#uris().flatMap((uri) => this.#find(uri) ?? []);
-    return withinStack(() => this.#index.find(query, documents)) ?? [];
-  }
-
-  completion(uri: string, position: TextPosition): readonly CompletionItem[] {
-    const document = this.#document(uri);
-    const offset = offsetAt(document.source, position);
-    const specs = () => this.options.refinable?.(uri) ?? this.#uris();
-    return withinStack(() => fileCompletionAt(document, offset, specs) ?? completionAt(document, offset)) ?? [];
-  }
-
-  signatureHelp(uri: string, position: TextPosition): SignatureHelp | undefined {
-    const { analysis, source } = this.#document(uri);
-    return withinStack(() => signatureHelpAt(analysis, offsetAt(source, position)));
-  }
-
-  semanticTokens(uri: string): SemanticTokens {
-    return withinStack(() => semanticTokensOf(this.#document(uri).analysis)) ?? { data: [] };
-  }
-
-  foldingRanges(uri: string): readonly FoldingRange[] {
-    const { analysis, source } = this.#document(uri);
-    return withinStack(() => foldingRanges(analysis.parsed, source)) ?? [];
-  }
-
-  formatting(uri: string): readonly TextEdit[] {
-    const { source } = this.#document(uri);
-    const formatted = format(source);
-    if (!("text" in formatted) || formatted.text === source.text) return [];
-    return [{ range: rangeOf(source, { start: 0, end: source.text.length }), newText: formatted.text }];
-  }
-
-  codeActions(uri: string, range: TextRange): readonly CodeAction[] {
-    const document = this.#document(uri);
-    const span = spanOf(document.source, range);
-    return withinStack(() => [...builtFixesIn(document, span), ...fixesIn(document, span)]) ?? [];
-  }
-
-  #document(uri: string): SpecDocument {
-    const document = this.#documents.get(uri);
+  function documentOf(uri: string): SpecDocument {
+    const document = documents.get(uri);
     if (document === undefined) throw new RangeError(`no document ${uri} is open`);
     return document;
   }
 
   /** Other documents may import or refine the one that changed. */
-  refresh(uri: string): void {
-    for (const document of this.#documents.values()) if (document.others.has(uri)) document.refresh();
+  function refresh(uri: string): void {
+    for (const document of documents.values()) if (document.others.has(uri)) document.refresh();
   }
 
-  #newDocument(uri: string, text: string): SpecDocument {
-    return new SpecDocument(uri, text, (other) => this.#read(other), this.options.identify);
-  }
-
-  #read(uri: string): string {
-    const open = this.#documents.get(uri);
+  function read(uri: string): string {
+    const open = documents.get(uri);
     if (open !== undefined) return open.source.text;
-    if (this.options.read === undefined) throw new Error("no such document is open");
-    return this.options.read(uri);
+    if (options.read === undefined) throw new Error("no such document is open");
+    return options.read(uri);
   }
 
   /** Returns an open document, or one with the text of a file; undefined if there is none. */
-  #find(uri: string): SpecDocument | undefined {
+  function find(uri: string): SpecDocument | undefined {
     try {
-      return this.#documents.get(uri) ?? this.#newDocument(uri, this.#read(uri));
+      return documents.get(uri) ?? new SpecDocument(uri, read(uri), read, options.identify);
     } catch {
       return undefined;
     }
   }
 
-  #uris(): readonly string[] {
-    return [...new Set([...this.#documents.keys(), ...(this.options.specs?.() ?? [])])];
-  }
+  const uris = () => [...new Set([...documents.keys(), ...(options.specs?.() ?? [])])];
+  // A spec's parts count even if the host lists no specs.
+  const urisWithParts = () => [...new Set([...uris(), ...documents.values().flatMap(({ others }) => others)])];
 
-  #relatedSpecs(): RelatedSpecs {
-    return new RelatedSpecs(
-      (uri) => this.#find(uri),
-      // A spec's parts count even if the host lists no specs.
-      () => [...new Set([...this.#uris(), ...[...this.#documents.values()].flatMap(({ others }) => [...others])])],
-    );
-  }
+  return {
+    open(uri, text) {
+      const known = documents.get(uri);
+      if (known === undefined) documents.set(uri, new SpecDocument(uri, text, read, options.identify));
+      else known.text = text;
+      refresh(uri);
+    },
+
+    change(uri, changes) {
+      const document = documentOf(uri);
+      for (const { range, text } of changes) {
+        const before = document.source.text;
+        const { start, end } = range === undefined ? { start: 0, end: before.length } : spanOf(document.source, range);
+        document.text = before.slice(0, start) + text + before.slice(end);
+      }
+      refresh(uri);
+    },
+
+    close(uri) {
+      documents.delete(uri);
+      refresh(uri);
+    },
+
+    refresh,
+
+    text: (uri) => documentOf(uri).source.text,
+
+    chooseModel(uri, name) {
+      documentOf(uri).model = name;
+    },
+
+    diagnostics(uri, { includeParts = true } = {}) {
+      const { analysis, source } = documentOf(uri);
+      const shown = () => analysis.diagnostics.filter((each) => includeParts || !isLeftToParts(each, analysis.table));
+      return (
+        withinStack(() => editorDiagnostics(shown(), analysis.table, uri)) ??
+        editorDiagnostics([stackTooSmall()], source, uri)
+      );
+    },
+
+    importedDiagnostics(uri) {
+      const { analysis } = documentOf(uri);
+      return withinStack(() => importedDiagnostics(analysis.diagnostics, analysis.table, uri)) ?? {};
+    },
+
+    links: (uri) => linksIn(documentOf(uri)),
+
+    hover(uri, position) {
+      const { analysis, source } = documentOf(uri);
+      return withinStack(() => hoverAt(analysis, offsetAt(source, position)));
+    },
+
+    definition(uri, position) {
+      const document = documentOf(uri);
+      return withinStack(() => definitionAt(document, offsetAt(document.source, position)));
+    },
+
+    references(uri, position, { includeDeclaration = true } = {}) {
+      const document = documentOf(uri);
+      const related = new RelatedSpecs(find, urisWithParts);
+      const found = withinStack(() => referencesAt(document, offsetAt(document.source, position), related));
+      return (found ?? [])
+        .filter(({ isDeclaration }) => includeDeclaration || !isDeclaration)
+        .map(({ uri, range }) => ({ uri, range }));
+    },
+
+    highlights(uri, position) {
+      const { analysis, source } = documentOf(uri);
+      const named = withinStack(() => analysis.nameAt(offsetAt(source, position)))?.named;
+      return named === undefined ? [] : analysis.occurrencesOf(named).map(({ span }) => rangeOf(source, span));
+    },
+
+    rename(uri, position, newName) {
+      const document = documentOf(uri);
+      const offset = offsetAt(document.source, position);
+      const related = new RelatedSpecs(find, urisWithParts);
+      return withinStack(() => renameAt(document, offset, newName, related)) ?? { refused: stackTooSmall().message };
+    },
+
+    symbols(uri) {
+      const { analysis, source } = documentOf(uri);
+      return symbolsIn(analysis.parsed.spec, source);
+    },
+
+    workspaceSymbols(query) {
+      const all = uris().flatMap((uri) => find(uri) ?? []);
+      return withinStack(() => index.find(query, all)) ?? [];
+    },
+
+    completion(uri, position) {
+      const document = documentOf(uri);
+      const offset = offsetAt(document.source, position);
+      const specs = () => options.refinable?.(uri) ?? uris();
+      return withinStack(() => fileCompletionAt(document, offset, specs) ?? completionAt(document, offset)) ?? [];
+    },
+
+    signatureHelp(uri, position) {
+      const { analysis, source } = documentOf(uri);
+      return withinStack(() => signatureHelpAt(analysis, offsetAt(source, position)));
+    },
+
+    semanticTokens: (uri) => withinStack(() => semanticTokensOf(documentOf(uri).analysis)) ?? { data: [] },
+
+    foldingRanges(uri) {
+      const { analysis, source } = documentOf(uri);
+      return withinStack(() => foldingRanges(analysis.parsed, source)) ?? [];
+    },
+
+    formatting(uri) {
+      const { source } = documentOf(uri);
+      const formatted = format(source);
+      if (!("text" in formatted) || formatted.text === source.text) return [];
+      return [{ range: rangeOf(source, { start: 0, end: source.text.length }), newText: formatted.text }];
+    },
+
+    codeActions(uri, range) {
+      const document = documentOf(uri);
+      const span = spanOf(document.source, range);
+      return withinStack(() => [...builtFixesIn(document, span), ...fixesIn(document, span)]) ?? [];
+    },
+  };
 }
