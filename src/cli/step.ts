@@ -16,7 +16,7 @@ import { describeReplay } from "../tools/stepping/two-runs.js";
 import { formatResultLines, formatTwoRuns } from "../tools/stepping/two-runs-text.js";
 import { Walk } from "../tools/stepping/walk.js";
 import { isWalkResult, walkResult } from "../tools/stepping/walk-result.js";
-import type { Visit } from "../tools/stepping/walk-text.js";
+import { type Visit, visitsOf } from "../tools/stepping/walk-text.js";
 import { loadFile } from "./compile-file.js";
 import { type ExitStatus, status } from "./exit-status.js";
 import { compileAnySaved } from "./saved-model.js";
@@ -114,7 +114,7 @@ async function loadWalk(
   const { compilation } = await compileAnySaved(stepper.about.file, saved, root);
   const replayed = replay(stepper, run.trace, { ...run, of: compilation.model });
   if (replayed === undefined) throw runOfOtherSpec(path, stepper.about.file);
-  const after = replayed.steps.flatMap((step) => (step.state === undefined ? [] : [{ state: step.state, step }]));
+  const after = visitsOf(replayed.steps);
   const visits = [{ state: replayed.start, step: undefined }, ...after];
   // A run of 0.2.0 has the values of `--const` in the form of `allText`.
   const isSameModel = source.allText === stepper.model.source.allText && result.model === stepper.about.model;

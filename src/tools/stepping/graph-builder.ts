@@ -118,7 +118,7 @@ class StepNames {
   readonly #names = new Map<string, Set<string>>();
 
   add(kind: string, name: string): void {
-    this.#names.set(kind, (this.#names.get(kind) ?? new Set()).add(name));
+    this.#names.getOrInsert(kind, new Set()).add(name);
   }
 
   /** Returns the names in order. If all steps of a kind are here, and there are several, the kind stands for them. */

@@ -43,8 +43,7 @@ function successorsOf<S>(system: TransitionSystem<S>, state: S, mayContinue: () 
   const groups = new Map<number, S[]>();
   system.successors(state, {
     step(next, transition) {
-      const group = groups.get(transition) ?? [];
-      if (!system.equals(next, state)) groups.set(transition, group).get(transition)?.push(next);
+      if (!system.equals(next, state)) groups.getOrInsert(transition, []).push(next);
       return mayContinue();
     },
     fault: mayContinue,

@@ -107,8 +107,7 @@ export class ChoiceComparison {
     // A number or a name in a set is no message: it also has other meanings.
     if (mailbox === undefined && !hasForm(old, "record") && !hasForm(old, "tuple") && !hasForm(old, "arguments"))
       return;
-    const key = `${mailbox} ${valueKey(old)}`;
-    this.#counterparts.set(key, (this.#counterparts.get(key) ?? new Set()).add(valueKey(now)));
+    this.#counterparts.getOrInsert(`${mailbox} ${valueKey(old)}`, new Set()).add(valueKey(now));
     this.#sent.add(`${mailbox} ${valueKey(now)}`);
   }
 

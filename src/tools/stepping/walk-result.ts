@@ -4,7 +4,7 @@ import { lineAt } from "../../core/base/sources/locate.js";
 import type { CheckResult, ClaimResult } from "../../core/contracts/result.js";
 import { grantHolds } from "../../core/verdict/grant-holds.js";
 import type { Followed, Stepper } from "./stepper.js";
-import type { Visit } from "./walk-text.js";
+import { type Visit, visitsOf } from "./walk-text.js";
 
 /**
  * Returns a walk as the result of a check, so that it can be saved and shown like one. The counterexample of a claim
@@ -14,10 +14,8 @@ export function walkResult(visits: readonly Visit[], stepper: Stepper): CheckRes
   const [first, ...others] = visits;
   const last = visits.at(-1);
   if (first === undefined || last === undefined) throw new Error("internal error: a walk without a state");
-  const trace = stepper.trace(
-    first.state,
-    others.flatMap(({ step }) => (step === undefined ? [] : [step])),
-  );
+  const steps = others.flatMap(({ step }) => step ?? []);
+  const trace = stepper.trace(first.state, steps);
   const base = { doc: undefined, span: undefined, within: [], reason: undefined, trace } as const;
   const atStart = stepper.claims(first.state).filter(({ kind, value }) => kind !== "reachable" && value === false);
   const breaks = [atStart.map(({ name }) => name), ...others.map(({ step }) => step?.breaks ?? [])];
@@ -54,7 +52,7 @@ export function runResult(
   cut?: CheckResult["cut"],
 ): CheckResult {
   const { start, steps } = followed;
-  const visits = steps.flatMap((step) => (step.state === undefined ? [] : { step, state: step.state }));
+  const visits = visitsOf(steps);
   const walk = start ? walkResult([{ state: start, step: undefined }, ...visits], stepper) : withoutStates(stepper);
   const run = { name, doc: stepper.runs.find((each) => each.name === name)?.doc };
   if (followed.kind === "fits") return { ...walk, run };

@@ -21,6 +21,11 @@ export interface Visit {
   readonly step: StepperStep | undefined;
 }
 
+/** Omits a step that ends in an error. */
+export function visitsOf(steps: readonly StepperStep[]): Visit[] {
+  return steps.flatMap((step) => (step.state === undefined ? [] : [{ state: step.state, step }]));
+}
+
 /** More choices than these are listed only on request. */
 const MAX_CHOICES = 30;
 /** Changes are aligned after descriptions of up to this width. */
@@ -42,9 +47,7 @@ export function formatVisitLines(
   const title = first === undefined ? "the initial state" : `after ${first}`;
   const isBrief = stepper.about.language !== "tla";
   const fixed = formatFixedLines(stepper.trace(state, []), state.values, before?.state.values, isBrief);
-  const lines = fixed.map(({ text, changed }) => {
-    return changed ? style.changed(`  * ${text}`) : `    ${text}`;
-  });
+  const lines = fixed.map(({ text, changed }) => (changed ? style.changed(`  * ${text}`) : `    ${text}`));
   const shows = formatShowLines(undefined, { step: undefined, ...state }, style);
   return [
     "",

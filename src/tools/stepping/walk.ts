@@ -23,6 +23,7 @@ import {
   formatInitialLines,
   formatVisitLines,
   type Visit,
+  visitsOf,
 } from "./walk-text.js";
 import { explainStep } from "./why-step.js";
 
@@ -502,10 +503,6 @@ export class Walk {
   #formatDiagnostics(diagnostics: readonly Diagnostic[]): string {
     return diagnostics.map((each) => formatDiagnostic(each, undefined, this.#style)).join("\n");
   }
-}
-
-function visitsOf(steps: readonly StepperStep[]): Visit[] {
-  return steps.flatMap((step) => (step.state === undefined ? [] : [{ state: step.state, step }]));
 }
 
 function explainClaim(claims: readonly ClaimValue[], name: string, style: Style): string[] {
