@@ -18,39 +18,37 @@ interface Connection extends Pick<GraphEdge, "from" | "to"> {
 /** Collects nodes and edges. In a projection, states with equal labels share a node. */
 export class GraphBuilder {
   readonly #engine: Engine<unknown>;
-  readonly #grouping: Grouping;
-  readonly #nodes = new Map<string, { readonly index: number; node: GraphNode }>();
+  readonly #nodes: GraphNode[] = [];
+  readonly #indices = new Map<string, number>();
   readonly #edges = new Map<string, Connection>();
   /** The names of all steps between nodes. */
   readonly #steps = new StepNames();
 
-  constructor(grouping: Grouping) {
+  constructor(readonly grouping: Grouping) {
     this.#engine = storedEngineOf(grouping.model);
-    this.#grouping = grouping;
   }
 
   get size(): number {
-    return this.#nodes.size;
+    return this.#nodes.length;
   }
 
   /** Adds `states` states that have the label of this one. Returns the index of their node. */
   add(state: unknown, states: number, marks: Marks): number {
-    const label = nodeLabel(this.#grouping, state);
+    const label = nodeLabel(this.grouping, state);
     const { system, invariants, model } = this.#engine;
     const claims = invariants.map((claim) => model.claims[claim]?.name ?? "");
     const breaks = claims.filter((_, index) => system.invariant(index, state) === false);
     const constraints = model.constraints.map(({ name }) => name);
     const outside = constraints.filter((_, index) => system.constraint(index, state) === false);
     // An action constraint of TLA+ puts a copy of a state outside.
-    const key = JSON.stringify(this.#grouping.by.length === 0 ? [this.#engine.values(state), outside] : label);
-    const found = this.#nodes.get(key);
-    if (found === undefined) {
-      const index = this.#nodes.size;
-      this.#nodes.set(key, { index, node: { label, states, ...marks, breaks, stepBreaks: [], outside } });
+    const key = JSON.stringify(this.grouping.by.length === 0 ? [this.#engine.values(state), outside] : label);
+    const index = this.#indices.getOrInsert(key, this.size);
+    const node = this.#nodes[index];
+    if (node === undefined) {
+      this.#nodes.push({ label, states, ...marks, breaks, stepBreaks: [], outside });
       return index;
     }
-    const { node } = found;
-    found.node = {
+    this.#nodes[index] = {
       label,
       states: node.states + states,
       isInitial: node.isInitial || marks.isInitial,
@@ -60,14 +58,14 @@ export class GraphBuilder {
       stepBreaks: node.stepBreaks,
       outside: [...new Set([...node.outside, ...outside])],
     };
-    return found.index;
+    return index;
   }
 
   /** Marks a node because a step from one of its states violates a step invariant. */
-  addBrokenStep(node: number, claim: string): void {
-    const found = [...this.#nodes.values()][node];
-    if (found === undefined || found.node.stepBreaks.includes(claim)) return;
-    found.node = { ...found.node, stepBreaks: [...found.node.stepBreaks, claim] };
+  addBrokenStep(index: number, claim: string): void {
+    const node = this.#nodes[index];
+    if (node === undefined || node.stepBreaks.includes(claim)) return;
+    this.#nodes[index] = { ...node, stepBreaks: [...node.stepBreaks, claim] };
   }
 
   /** Adds a step. In a projection, steps of one `kind` differ only in their actor. */
@@ -85,7 +83,7 @@ export class GraphBuilder {
   }
 
   graph(isComplete: boolean): Pick<StateGraph, "nodes" | "edges" | "states" | "isComplete"> {
-    const nodes = [...this.#nodes.values()].map(({ node }) => node);
+    const nodes = this.#nodes;
     const edges = [...this.#edges.values()].map(({ steps: names, sentences, ...edge }): GraphEdge => {
       const steps = names.within(this.#steps);
       return {

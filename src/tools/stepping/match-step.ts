@@ -43,17 +43,15 @@ const MAX_VALUE_LENGTH = 40;
 
 export class StepMatcher {
   readonly labels: LabelMapping;
-  readonly #stepper: Stepper;
-  readonly #trace: Trace;
   readonly #engine: Engine<unknown>;
   readonly #choices: ChoiceComparison;
-  readonly #original: Outline | undefined;
 
-  /** `of`: the model of the trace, if it is known. */
-  constructor(stepper: Stepper, trace: Trace, of: Outline | undefined) {
-    this.#original = of;
-    this.#stepper = stepper;
-    this.#trace = trace;
+  /** `original`: the model of the trace, if it is known. */
+  constructor(
+    readonly stepper: Stepper,
+    readonly trace: Trace,
+    readonly original: Outline | undefined,
+  ) {
     this.#engine = engineOf(stepper.model);
     this.#choices = new ChoiceComparison(stepper.model);
     this.labels = new LabelMapping(trace, stepper.model);
@@ -73,7 +71,7 @@ export class StepMatcher {
 
   /** Returns the only step of the process that takes a recorded step. */
   onlyStep(of: TraceStep, state: StepperState): Match {
-    const own = distinct(this.#stepper.steps(state).filter(({ step }) => isSameActor(step, of)));
+    const own = distinct(this.stepper.steps(state).filter(({ step }) => isSameActor(step, of)));
     const [step] = own;
     if (step === undefined) return blocked(this.#waits(state, (each) => isSameActor(each, of)));
     if (own.length > 1)
@@ -85,7 +83,7 @@ export class StepMatcher {
 
   /** Returns the label of the process that takes a recorded step; undefined if the model has no such process. */
   labelOf({ kind, name, arguments: [member] }: TraceStep, state: StepperState): string | undefined {
-    const process = kind === "label" ? this.#stepper.model.processes?.find((each) => each.name === name) : undefined;
+    const process = kind === "label" ? this.stepper.model.processes?.find((each) => each.name === name) : undefined;
     const labels = process && state.values[process.pc];
     const label = member === undefined ? labels : entryOf(labels, member);
     return hasForm(label, "variant") ? label.variant : undefined;
@@ -107,7 +105,7 @@ export class StepMatcher {
 
   #find(recorded: RecordedStep, state: StepperState): Match {
     const { step: old } = recorded;
-    const all = this.#stepper.steps(state);
+    const all = this.stepper.steps(state);
     if (!this.#isDeclared(old, state)) return this.#findRenamed(recorded, state, all);
     const own = all.filter(({ step }) => isSameActor(step, old));
     const agreeing = preferSameReads(
@@ -120,7 +118,7 @@ export class StepMatcher {
     if (same.length > 1) return mismatch("ambiguous", ["several steps make its choices and have its effect"], same);
 
     const allWaits = this.#waits(state, (step) => isSameActor(step, old) && this.#choices.agree(old, step));
-    const others = (this.#original && findOtherBranches(this.#original, recorded)) ?? { enabled: [], waits: [] };
+    const others = (this.original && findOtherBranches(this.original, recorded)) ?? { enabled: [], waits: [] };
     // A condition that blocked another branch in the trace does not block the recorded one.
     const waits = waitsBeyond(allWaits, others.waits);
     const [first] = candidates;
@@ -153,7 +151,7 @@ export class StepMatcher {
   /** An action that the trace never takes stands for one that the spec lacks, if it alone has the same effect. */
   #findRenamed(recorded: RecordedStep, state: StepperState, all: readonly StepperStep[]): Match {
     const { step: old } = recorded;
-    const taken = new Set(this.#trace.states.map(({ step }) => step?.name));
+    const taken = new Set(this.trace.states.map(({ step }) => step?.name));
     const others = all.filter(
       ({ step }) =>
         step.kind === "action" && old.kind === "action" && !taken.has(step.name) && this.#choices.agree(old, step),
@@ -169,7 +167,7 @@ export class StepMatcher {
   #isDeclared(step: TraceStep, state: StepperState): boolean {
     // In TLA+, any definition can name a step.
     if (this.#engine.code === undefined) return true;
-    const { model, variables } = this.#stepper;
+    const { model, variables } = this.stepper;
     if (step.kind === "label") return this.labelOf(step, state) !== undefined;
     const declared = step.kind === "action" ? actionsOf(model) : variables.filter(({ role }) => role === "channel");
     return declared.some(({ name }) => name === step.name);
@@ -232,11 +230,11 @@ export class StepMatcher {
   }
 
   #parts(state: StepperState): Parts {
-    return namedParts(this.#stepper.variables, state, true);
+    return namedParts(this.stepper.variables, state, true);
   }
 
   #oldParts(state: Pick<TraceState, "values">): Parts {
-    return namedParts(this.#trace.variables, state, true);
+    return namedParts(this.trace.variables, state, true);
   }
 }
 

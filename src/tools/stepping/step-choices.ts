@@ -35,15 +35,12 @@ const MAX_OFFERED = 6;
 
 /** Compares the choices of recorded steps with those of a model's steps. */
 export class ChoiceComparison {
-  readonly #model: Outline;
   /** By mailbox and recorded message: what the replay sent in its place. Elements of sets have no mailbox. */
   readonly #counterparts = new Map<string, Set<string>>();
   /** The messages that the replay sent, each after its mailbox. */
   readonly #sent = new Set<string>();
 
-  constructor(model: Outline) {
-    this.#model = model;
-  }
+  constructor(readonly model: Outline) {}
 
   /** True if no choice that both steps make differs. */
   agree(recorded: TraceStep, step: TraceStep): boolean {
@@ -83,7 +80,7 @@ export class ChoiceComparison {
     const wanted = formatDatum(first.old.value);
     if (first.now.mailbox !== undefined) return `${name} does not deliver ${wanted} here, only ${offered}`;
     if (span === undefined) return `${name} can be ${offered}, but not ${wanted}`;
-    const { source } = this.#model;
+    const { source } = this.model;
     const set = `${name} in ${formatOneLine(source.slice(span))}`;
     return `${formatLine(lineAt(source, span.start))}: ${set} — ${name} can be ${offered}, but not ${wanted}`;
   }
@@ -132,7 +129,7 @@ export class ChoiceComparison {
 
   /** `like`: a step of the model, whose text says which names are picked. */
   #choicesOf(step: TraceStep, like: TraceStep): Choices {
-    const { parameters, picks } = engineOf(this.#model).code?.choices(like) ?? {
+    const { parameters, picks } = engineOf(this.model).code?.choices(like) ?? {
       parameters: like.arguments.map((_, at) => ({ name: `argument ${at + 1}`, set: undefined })),
       picks: [],
     };
