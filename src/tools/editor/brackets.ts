@@ -38,6 +38,11 @@ export function bracketAt(tokens: readonly Token[], index: number, declaration: 
   return tokens[index + 1]?.kind === "word" && tokens[index + 2]?.text === ":" ? "record" : "brace";
 }
 
+/** Returns the tokens whose innermost open bracket has this index; by default, those outside all brackets. */
+export function tokensDirectlyIn(tokens: readonly Token[], bracket = -1): readonly Token[] {
+  return tokens.filter((_, index) => findOpenBracket(tokens.slice(0, index)) === bracket);
+}
+
 function isBlockStart(tokens: readonly Token[], index: number, declaration: string): boolean {
   const head = tokens[index - 1]?.text ?? "";
   const outer = findOpenBracket(tokens.slice(0, index));

@@ -11,7 +11,7 @@ import { isReserved } from "../../core/language/syntax/errors.js";
 import { hasMemoryModel } from "../../core/language/syntax/memory.js";
 import { branchNamesOf } from "../../core/language/syntax/narration.js";
 import { DEADLOCK, NO_DEADLOCK } from "../../core/language/syntax/progress.js";
-import { findOpenBracket, type Token } from "../../core/language/syntax/tokens.js";
+import { findOpenBracket, lineBefore, lineStart, type Token } from "../../core/language/syntax/tokens.js";
 import { declarationsOf, expressionsIn, statementsIn, variantsIn } from "../../core/language/syntax/visit.js";
 import type { Type } from "../../core/language/typing/typed-spec.js";
 import { boundAt, boundIn } from "./bindings.js";
@@ -119,7 +119,7 @@ function itemsFor(document: SpecDocument, start: number, end: number): readonly 
     if (hasTree(closed, start)) return new Completion(closed, start, []).items(expected);
   }
   // The line itself has no tree yet. That of the lines above it has the other names.
-  const line = text.lastIndexOf("\n", start - 1) + 1;
+  const line = lineStart(text, start);
   const above = before.filter(({ span }) => span.end <= line);
   const without = document.probe(`${text.slice(0, line)}${" ".repeat(start - line)}${closersOf(above)}${rest}`);
   const unread = hasTree(without, start) ? before.slice(above.length) : before;
@@ -174,7 +174,7 @@ function patternStart(tokens: readonly Token[], end: number): number {
 
 /** Returns what stands in front of an offset in the braces of a `says` sentence; undefined outside of them. */
 function holeBefore(text: string, offset: number): string | undefined {
-  const line = text.slice(text.lastIndexOf("\n", offset - 1) + 1, offset);
+  const line = lineBefore(text, offset);
   let depth = 0;
   for (let index = line.length - 1; index >= 0; index--) {
     if (line[index] === '"') return undefined;
@@ -384,9 +384,7 @@ class Completion {
     if (step?.kind !== "process") return this.#narratable(name);
     const [end] = followWrittenPath(path.slice(0, -1), step);
     const statements = end === undefined || end.label !== undefined ? [] : statementsIn(end.node.declaration.body);
-    const branches = statements.filter(({ kind }) => kind === "either").flatMap(branchNamesOf);
-    const names = new Set(branches.map(({ text }) => text));
-    return [...this.#pathParts(name, path).filter(({ label }) => label !== "done"), ...[...names].map(branchItem)];
+    return [...this.#pathParts(name, path).filter(({ label }) => label !== "done"), ...branchItems(statements)];
   }
 
   #isInRun(): boolean {
@@ -397,9 +395,8 @@ class Completion {
     const symbol = this.analysis.resolved.globals.get(owner);
     const statements =
       symbol?.kind === "action" || symbol?.kind === "process" ? statementsIn(symbol.declaration.body) : [];
-    const branches = statements.filter(({ kind }) => kind === "either").flatMap(branchNamesOf);
     const crash = statements.some(({ kind }) => kind === "crash") ? keywords("crash") : [];
-    return [...[...new Set(branches.map(({ text }) => text))].map(branchItem), ...crash];
+    return [...branchItems(statements), ...crash];
   }
 
   #listedParts(owner: string, path: string): readonly CompletionItem[] {
@@ -474,6 +471,11 @@ function mappedNames(abstract: ResolvedSpec | undefined): readonly CompletionIte
 
 function labelItem(label: string): CompletionItem {
   return { label, kind: KIND.constant, detail: "a label" };
+}
+
+function branchItems(statements: readonly ast.Statement[]): readonly CompletionItem[] {
+  const names = statements.filter(({ kind }) => kind === "either").flatMap(branchNamesOf);
+  return [...new Set(names.map(({ text }) => text))].map(branchItem);
 }
 
 function branchItem(label: string): CompletionItem {

@@ -11,7 +11,7 @@ import {
   type Token,
 } from "../../core/language/syntax/tokens.js";
 import { CLAUSES } from "../../core/language/syntax/visit.js";
-import { type Bracket, bracketAt, OPEN } from "./brackets.js";
+import { type Bracket, bracketAt, OPEN, tokensDirectlyIn } from "./brackets.js";
 import { expectedInRun } from "./runs.js";
 import { WORDS } from "./semantic-tokens.js";
 
@@ -203,7 +203,7 @@ function expectedInMapping(tokens: readonly Token[]): Expected {
 function expectedInProgress(tokens: readonly Token[], isFirst: boolean): Expected | undefined {
   const last = tokens.at(-1)?.text ?? ";";
   if (last === ";" || (isFirst && !OPEN.has(last))) return { words: LINE_WORDS.join(" ") };
-  const outer = tokens.filter((_, index) => findOpenBracket(tokens.slice(0, index)) < 0);
+  const outer = tokensDirectlyIn(tokens);
   if (outer.findLast(({ text }) => LINE_WORDS.includes(text))?.text !== "helpful") return undefined;
   const head = outer.findLast(({ text }) => ["helpful", ",", "when"].includes(text));
   if (head === undefined || head.text === "when") return undefined;
@@ -236,7 +236,7 @@ function expectedInLinearizable(before: readonly Token[], { text }: Source): Exp
     if (isClause(tokens.at(-1))) return "expression";
     return isValueEnd(tokens.at(-1)) ? "operator or clause" : undefined;
   }
-  const outer = tokens.filter((_, index) => findOpenBracket(tokens.slice(0, index)) === brace);
+  const outer = tokensDirectlyIn(tokens, brace);
   const arm = outer.slice(outer.findLastIndex((token) => token.text === ",") + 1);
   return open < 0 || arm.some((token) => isClause(token) || token.text === "in") ? undefined : "pattern";
 }
@@ -305,7 +305,7 @@ function expectedAfterAt(before: readonly Token[]): Expected | undefined {
 
 /** Returns what follows `fairness weak: A or P(i).rpc.` */
 function expectedInGroup(before: readonly Token[]): Expected | undefined {
-  const outer = before.filter((_, index) => findOpenBracket(before.slice(0, index)) < 0);
+  const outer = tokensDirectlyIn(before);
   const step = outer.slice(outer.findLastIndex(({ text }) => text === ":" || text === "or") + 1);
   const dot = step.find(({ text }) => text === ".");
   if (dot === undefined || outer.some(({ text }) => text === "when")) return undefined;
@@ -336,7 +336,7 @@ function isType(before: readonly Token[], kind: string): boolean {
 function isStepHead(before: readonly Token[], kind: string, open: number): boolean {
   if (open >= 0 || (kind !== "action" && kind !== "process")) return false;
   const rest = before.slice(before.findIndex(({ text }) => text === kind) + 1);
-  const outer = rest.filter((_, index) => findOpenBracket(rest.slice(0, index)) < 0);
+  const outer = tokensDirectlyIn(rest);
   return outer.length === 1 || (outer.length === 2 && outer[1]?.text === "(");
 }
 

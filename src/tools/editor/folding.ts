@@ -3,6 +3,7 @@ import type { FoldingRange } from "../../core/base/editor/protocol.js";
 import type { Source } from "../../core/base/source.js";
 import type { Comment } from "../../core/language/syntax/ast.js";
 import { isFirstOnLine, type Token } from "../../core/language/syntax/tokens.js";
+import { groupRuns } from "../../core/report/plain-data.js";
 import type { ParsedText } from "./incremental-parser.js";
 
 /** Returns the braces, declarations and comments that take several lines. On one line, the outermost counts. */
@@ -31,13 +32,7 @@ function foldComments(
   source: Source,
   lineOf: (offset: number) => number,
 ): readonly FoldingRange[] {
-  const found: { startLine: number; endLine: number; kind: "comment" }[] = [];
-  for (const { span } of all) {
-    if (!isFirstOnLine(source, span.start)) continue;
-    const line = lineOf(span.start);
-    const last = found.at(-1);
-    if (last?.endLine === line - 1) last.endLine = line;
-    else found.push({ startLine: line, endLine: line, kind: "comment" });
-  }
-  return found;
+  const lines = all.filter(({ span }) => isFirstOnLine(source, span.start)).map(({ span }) => lineOf(span.start));
+  const runs = groupRuns(lines, (run, line) => run.at(-1) === line - 1);
+  return runs.map((run) => ({ startLine: run[0], endLine: run[0] + run.length - 1, kind: "comment" }));
 }

@@ -6,6 +6,7 @@ import type { AnySymbol, ResolvedSpec } from "../../core/language/names/symbols.
 import type * as ast from "../../core/language/syntax/ast.js";
 import { referencesIn } from "../../core/language/syntax/references.js";
 import { neededBy } from "../../core/language/syntax/spec-graph.js";
+import { lineBefore } from "../../core/language/syntax/tokens.js";
 
 /* A resolved spec has the declarations of all its files in one list. These functions tell the files apart. */
 
@@ -52,7 +53,7 @@ export function isImported(path: string, table: Source): boolean {
 
 /** Returns the alias and its dot if they stand directly before an offset, or else an empty text. */
 export function aliasBefore(text: string, offset: number, { declarations }: ast.Spec): string {
-  const line = text.slice(text.lastIndexOf("\n", offset - 1) + 1, offset);
+  const line = lineBefore(text, offset);
   if (!line.endsWith(".")) return "";
   const [, word = ""] = /(?:^|[^\p{L}\d_\p{M}.]|\.\.)([\p{L}\d_\p{M}]+)\.$/u.exec(line) ?? [];
   return declarations.some((d) => d.kind === "import" && d.alias?.text === word.normalize()) ? `${word}.` : "";

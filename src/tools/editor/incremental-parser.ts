@@ -88,7 +88,7 @@ export class IncrementalParser {
       const piece = this.#known.get(key)?.pop() ?? parsePiece(key, around);
       if (piece === undefined) return undefined;
       move(piece, start - (key.length - own.length));
-      next.set(key, [...(next.get(key) ?? []), piece]);
+      next.getOrInsert(key, []).push(piece);
       return piece;
     });
     this.#known = next;

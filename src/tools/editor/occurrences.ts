@@ -288,17 +288,15 @@ class LabelOccurrences {
     if (named !== undefined) this.occurrences.push({ span, named, isDeclaration: false });
   }
 
-  #addLocal({ text, span }: ast.Name, process: ProcessSymbol | undefined): void {
-    const named = process?.locals.find(({ name }) => name === text);
-    if (named !== undefined) this.occurrences.push({ span, named, isDeclaration: false });
+  #addLocal(name: ast.Name, process: ProcessSymbol | undefined): void {
+    const local = process?.locals.find((each) => each.name === name.text);
+    this.#addUse(name, local);
   }
 
   #add({ text, span }: ast.Name, routine: Routine, isDeclaration: boolean): void {
     const name = routine.labels[routine.labelIndices.get(text) ?? -1];
     if (name === undefined) return;
-    const known = this.#labels.get(name);
-    const named: LabelSymbol = known ?? { kind: "label", name: name.text, routine, declaration: { name } };
-    this.#labels.set(name, named);
+    const named = this.#labels.getOrInsert(name, { kind: "label", name: name.text, routine, declaration: { name } });
     this.occurrences.push({ span, named, isDeclaration });
   }
 }
@@ -330,10 +328,8 @@ export function fieldsIn(typed: TypedSpec): readonly Occurrence[] {
   const symbols = new Map<string, FieldSymbol>();
   const declared = uses.filter(({ declaration }) => declaration !== undefined);
   const imported = declared.filter(({ name }) => !isOwn(name.span, typed.resolved.source));
-  for (const { name, key, declaration } of [...imported, ...declared, ...uses]) {
-    if (symbols.has(key)) continue;
-    symbols.set(key, { kind: "field", name: name.text, declaration: declaration ?? { name, span: name.span } });
-  }
+  for (const { name, key, declaration } of [...imported, ...declared, ...uses])
+    symbols.getOrInsert(key, { kind: "field", name: name.text, declaration: declaration ?? { name, span: name.span } });
   return uses.flatMap(({ name, key, declaration }) => {
     const named = symbols.get(key);
     const isDeclaration = declaration !== undefined || named?.declaration.name === name;

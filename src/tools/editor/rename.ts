@@ -45,8 +45,8 @@ function renameInSpecs(
   const declared = specs.findDeclaration(document, named) ?? { document, named };
   const all = specs.findNamesakes(declared).flatMap((each) => [...specs.occurrences(each)]);
   const renamed = new Map<SpecDocument, Renamed>();
-  for (const spec of new Set(all.map(([spec]) => spec))) {
-    const occurrences = all.filter(([each]) => each === spec).flatMap(([, found]) => found);
+  for (const [spec, own] of Map.groupBy(all, ([spec]) => spec)) {
+    const occurrences = own.flatMap(([, found]) => found);
     const sorted = [...new Map(occurrences.map(({ span }) => [span.start, span])).values()].toSorted(
       (one, other) => one.start - other.start,
     );

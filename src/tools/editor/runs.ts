@@ -6,7 +6,7 @@ import type * as ast from "../../core/language/syntax/ast.js";
 import { runExpressions } from "../../core/language/syntax/runs.js";
 import { findOpenBracket, isFirstOnLine, type Token } from "../../core/language/syntax/tokens.js";
 import { compileRun, runsOf } from "../../features/runs/compile-run.js";
-import { OPEN } from "./brackets.js";
+import { OPEN, tokensDirectlyIn } from "./brackets.js";
 import type { Expected } from "./expected.js";
 
 /* Runs are not among the declarations of a spec, so the compiler resolves none of their names. */
@@ -57,7 +57,7 @@ export function expectedInRun(before: readonly Token[], source: Source, isFirst:
   if (open < 0 || last === undefined) return undefined;
   if (open === brace && (last === before[brace] || last.text === ";" || (isFirst && !OPEN.has(last.text))))
     return "line of a run";
-  const outer = before.filter((_, at) => at > brace && findOpenBracket(before.slice(0, at)) === brace);
+  const outer = tokensDirectlyIn(before, brace);
   const line = outer.slice(outer.findLastIndex((token, at) => beginsLine(token, outer[at - 1], source)));
   const [first, ...rest] = line.map(({ text }) => text);
   if (first === "repeat") return last.text === "times" ? "step of a run" : undefined;

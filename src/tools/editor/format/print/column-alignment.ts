@@ -31,11 +31,7 @@ export function restoreColumnAlignment(formatted: string, original: string): str
 }
 
 function wideLines(lines: readonly string[], sources: readonly string[]): readonly WideLine[] {
-  const indices = new Map<string, number[]>();
-  lines.forEach((line, index) => {
-    const key = collapseBlanks(line);
-    indices.set(key, [...(indices.get(key) ?? []), index]);
-  });
+  const indices = Map.groupBy(lines.keys(), (index) => collapseBlanks(lines[index] ?? ""));
   const found: WideLine[] = [];
   let last = -1;
   sources.forEach((source, original) => {
