@@ -50,7 +50,7 @@ export class IncrementalParser {
   #known = new Map<string, Piece[]>();
   /** The names of macros decide what a statement is. */
   #macros = "";
-  readonly #broken = new BrokenPieces();
+  #recovered: Recovered | undefined;
 
   parse(source: Source): ParsedText {
     const { comments, tokens } = scan(source.text);
@@ -70,7 +70,7 @@ export class IncrementalParser {
       };
     }
     const broken = pieces.filter((_, index) => trees[index] === undefined);
-    const { diagnostics, spec: guess } = this.#broken.parse(source, pieces, broken, around);
+    const { diagnostics, spec: guess } = this.#parseBroken(source, pieces, broken, around);
     const guessed = guess === undefined ? [] : declarationsIn(guess, broken);
     const all = [...declarations, ...guessed].toSorted((left, right) => left.span.start - right.span.start);
     const spec = withComments(head ?? guess ?? emptySpec(source), all, comments, source);
@@ -93,6 +93,20 @@ export class IncrementalParser {
     });
     this.#known = next;
     return trees;
+  }
+
+  /**
+   * Finds the errors in the pieces that have some, and the tree of what was most likely meant; undefined if a part had
+   * to be left out. Recovery tries many repairs, so it gets no more text than these pieces and the first, with the line
+   * `spec`. While they stay the same, the result does too.
+   */
+  #parseBroken(source: Source, pieces: readonly Span[], broken: readonly Span[], around: SurroundingNames) {
+    const text = joinPieces(source, new Set([...pieces.slice(0, 1), ...broken]));
+    const key = JSON.stringify([text.text, [...around.macros], [...around.declared]]);
+    if (this.#recovered?.key !== key) this.#recovered = recover(key, text.text, around);
+    const { diagnostics, spec, places } = this.#recovered;
+    for (const { span, place } of places) Object.assign(span, originalSpan(text, place));
+    return { diagnostics: diagnostics.map((each) => inOriginal(text, each)), spec };
   }
 }
 
@@ -144,29 +158,6 @@ interface Recovered {
   readonly spec: Spec | undefined;
   /** The spans of the tree with their places in the text of the pieces. */
   readonly places: readonly { readonly span: MovableSpan; readonly place: Span }[];
-}
-
-/**
- * Finds the errors in the pieces of a text that have some. Recovery tries many repairs, so it gets no more text than
- * these pieces and the first, with the line `spec`. While they stay the same, the result does too.
- */
-class BrokenPieces {
-  #latest: Recovered | undefined;
-
-  /** The tree of what was most likely meant; undefined if a part had to be left out. Valid until the next call. */
-  parse(
-    source: Source,
-    pieces: readonly Span[],
-    broken: readonly Span[],
-    around: SurroundingNames,
-  ): { readonly diagnostics: readonly Diagnostic[]; readonly spec: Spec | undefined } {
-    const text = joinPieces(source, new Set([...pieces.slice(0, 1), ...broken]));
-    const key = JSON.stringify([text.text, [...around.macros], [...around.declared]]);
-    if (this.#latest?.key !== key) this.#latest = recover(key, text.text, around);
-    const { diagnostics, spec, places } = this.#latest;
-    for (const { span, place } of places) Object.assign(span, originalSpan(text, place));
-    return { diagnostics: diagnostics.map((each) => inOriginal(text, each)), spec };
-  }
 }
 
 function recover(key: string, text: string, around: SurroundingNames): Recovered {
