@@ -110,6 +110,19 @@ export function pointAt(line: Line, length: number): Point {
   return line.at(-1) ?? { x: 0, y: 0 };
 }
 
+/** Returns the corners of the head at the end of a line. `spread`: half its width, as a share of its length. */
+export function arrowhead(
+  line: Line,
+  length: number,
+  spread: number,
+): readonly [left: Point, tip: Point, right: Point] {
+  const backwards = line.toReversed();
+  const [tip, behind] = [pointAt(backwards, 0), pointAt(backwards, length)];
+  const base = between(tip, behind, length / (distance(tip, behind) || 1));
+  const [dx, dy] = [spread * (tip.y - base.y), spread * (base.x - tip.x)];
+  return [{ x: base.x + dx, y: base.y + dy }, tip, { x: base.x - dx, y: base.y - dy }];
+}
+
 export function lengthOf(line: Line): number {
   return line.reduce((sum, to, at) => (at === 0 ? 0 : sum + distance(line[at - 1] ?? to, to)), 0);
 }

@@ -1,5 +1,5 @@
 import { present } from "../../../core/base/present.js";
-import { type Box, between, cutOut, distance, type Line, type Point, pointAt } from "../geometry.js";
+import { arrowhead, type Box, cutOut, type Line, type Point, pointAt } from "../geometry.js";
 import { centred, colourOf, drawText, group, type Palette, type Shape } from "../space-time/shapes.js";
 import { RUN_GAP, wrap } from "../text.js";
 import { type Frame, titleIn } from "./frames.js";
@@ -266,8 +266,6 @@ export function path(line: Line, look: Shape["attributes"]): Shape {
 }
 
 export function headOf(road: Line): Line {
-  const [tip, behind] = [pointAt(road.toReversed(), 0), pointAt(road.toReversed(), 12)];
-  const base = between(tip, behind, 12 / (distance(tip, behind) || 1));
-  const [dx, dy] = [0.45 * (tip.y - base.y), 0.45 * (base.x - tip.x)];
-  return [tip, { x: base.x + dx, y: base.y + dy }, { x: base.x - dx, y: base.y - dy }, tip];
+  const [left, tip, right] = arrowhead(road, 12, 0.45);
+  return [tip, left, right, tip];
 }

@@ -41,14 +41,6 @@ interface Route {
   label: Box;
 }
 
-export interface Placement {
-  readonly rows: readonly Row[];
-  /** Counts how often a line passes behind a label, near an event or along another line. */
-  clutter(): number;
-  /** Returns for each link its label, and the visible pieces of its line. */
-  finish(): readonly { readonly link: Link; readonly pieces: readonly Line[]; readonly label: Box }[];
-}
-
 class Boxes extends Set<Box> {
   touches(box: Box): boolean {
     for (const other of this) if (overlaps(box, other)) return true;
@@ -60,24 +52,10 @@ export function boxOf({ column, offset, width, height }: Node, lanes: readonly n
   return { x: (lanes[column] ?? 0) + offset, y, width, height };
 }
 
-/** `lanes`: the x of each. `width`: that of all lanes with their margins. `extents`: one for each row. */
-export function place(parts: Parts, lanes: readonly number[], width: number, extents: readonly Extent[]): Placement {
-  const placer = new Placer(parts, lanes, width);
-  const rows: Row[] = [];
-  for (const [row, { above, below }] of extents.entries()) {
-    const previous = rows.pop();
-    const least = (previous?.bottom ?? 0) + above;
-    const y = placer.addRow(row, least);
-    const top = previous === undefined ? 0 : previous.bottom + Math.floor((y - least) / 2);
-    if (previous !== undefined) rows.push({ ...previous, bottom: top });
-    rows.push({ top, y, bottom: Math.max(y + below, row === extents.length - 1 ? placer.bottom : 0) });
-  }
-  return { rows, clutter: () => placer.clutter(), finish: () => placer.finish() };
-}
-
-class Placer {
+export class Placement {
+  readonly rows: Row[] = [];
   /** The y below all labels and lines. */
-  bottom = 0;
+  #bottom = 0;
   readonly #events: (Box | undefined)[] = [];
   readonly #nodes: Box[] = [];
   readonly #routes = new Map<Link, Route>();
@@ -89,14 +67,26 @@ class Placer {
   #start = 0;
   #isTidy = false;
 
+  /** `lanes`: the x of each. `width`: that of all lanes with their margins. `extents`: one for each row. */
   constructor(
     readonly parts: Parts,
     readonly lanes: readonly number[],
     readonly width: number,
-  ) {}
+    extents: readonly Extent[],
+  ) {
+    const { rows } = this;
+    for (const [row, { above, below }] of extents.entries()) {
+      const previous = rows.pop();
+      const least = (previous?.bottom ?? 0) + above;
+      const y = this.#addRow(row, least);
+      const top = previous === undefined ? 0 : previous.bottom + Math.floor((y - least) / 2);
+      if (previous !== undefined) rows.push({ ...previous, bottom: top });
+      rows.push({ top, y, bottom: Math.max(y + below, row === extents.length - 1 ? this.#bottom : 0) });
+    }
+  }
 
   /** Places the nodes of a row, the arrows that end there, and its messages in transit. Returns its y. */
-  addRow(row: number, least: number): number {
+  #addRow(row: number, least: number): number {
     const { events, tags, links } = this.parts;
     const event = events[row];
     const arriving = links.filter(({ toRow }) => toRow === row);
@@ -114,6 +104,7 @@ class Placer {
     return y;
   }
 
+  /** Counts how often a line passes behind a label, near an event or along another line. */
   clutter(): number {
     const routes = this.#tidyRoutes();
     let count = 0;
@@ -139,7 +130,8 @@ class Placer {
     return routes;
   }
 
-  finish(): ReturnType<Placement["finish"]> {
+  /** Returns for each link its label, and the visible pieces of its line. */
+  finish(): readonly { readonly link: Link; readonly pieces: readonly Line[]; readonly label: Box }[] {
     const routes = this.#tidyRoutes();
     const holes = [...this.#nodes.map((box) => grow(box, 1.5)), ...routes.map(({ label }) => label)];
     return routes.map(({ link, line, label }) => {
@@ -189,7 +181,7 @@ class Placer {
       if (!this.#tryRoute(link, line)) continue;
       this.#tips.add(tip);
       this.#inTransit.push(line);
-      this.bottom = Math.max(this.bottom, tip.y + tip.height);
+      this.#bottom = Math.max(this.#bottom, tip.y + tip.height);
       return;
     }
   }
@@ -225,7 +217,7 @@ class Placer {
     if (label === undefined) return false;
     this.#routes.set(link, { link, line, label });
     this.#labels.add(label);
-    this.bottom = Math.max(this.bottom, Math.ceil(label.y + label.height / 2 + 2));
+    this.#bottom = Math.max(this.#bottom, Math.ceil(label.y + label.height / 2 + 2));
     return true;
   }
 
@@ -253,7 +245,7 @@ class Placer {
       const lanes = this.lanes.filter((lane) => 2 * Math.abs(lane - box.x) < box.width + 16).length;
       return lanes + COVER * routes.filter((other) => other !== route && crosses(other.line, room)).length;
     };
-    const bottom = Math.max(this.bottom, this.#events.at(-1)?.y ?? 0);
+    const bottom = Math.max(this.#bottom, this.#events.at(-1)?.y ?? 0);
     let least = costOf(route.label);
     if (least === 0 || route.label.width === 0) return;
     this.#labels.delete(route.label);

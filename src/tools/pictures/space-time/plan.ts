@@ -2,7 +2,7 @@ import { sum } from "../../../check/report/state-tables/blocks.js";
 import { wrap } from "../text.js";
 import type { Room, Story } from "./layout.js";
 import { type Extent, gapsOf, measureParts, type Parts } from "./parts.js";
-import { type Placement, place } from "./placement.js";
+import { Placement } from "./placement.js";
 import { FACT, measureRows, NUMBER_GAP, numbersOf, type RowText } from "./row-texts.js";
 
 /* One candidate for the wide form of a diagram: how it divides its width, and how high its rows are. */
@@ -107,5 +107,5 @@ export function stack(
     const { above = 0 } = extents[row + 1] ?? {};
     if (isMerged) extents[row] = { above, below: -above };
   }
-  return place(parts, lanes, numbersX, extents);
+  return new Placement(parts, lanes, numbersX, extents);
 }

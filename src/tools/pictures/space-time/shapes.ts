@@ -1,4 +1,4 @@
-import { type Box, between, distance, type Line, type Point, pointAt } from "../geometry.js";
+import { arrowhead, type Box, type Line, type Point } from "../geometry.js";
 import { RUN_GAP, type Text } from "../text.js";
 import type { Form, Layout, PlacedArrow, PlacedLabel, PlacedNode, PlacedRow, Story } from "./layout.js";
 import { selectArrows } from "./narrow-form.js";
@@ -235,11 +235,7 @@ function drawLine(style: ArrowStyle, pieces: readonly Line[], palette: Palette, 
 }
 
 function drawHead(line: Line, kind: Look["head"], colour: string, palette: Palette): Shape {
-  const backwards = line.toReversed();
-  const [tip, behind] = [pointAt(backwards, 0), pointAt(backwards, HEAD_LENGTH)];
-  const base = between(tip, behind, HEAD_LENGTH / (distance(tip, behind) || 1));
-  const [dx, dy] = [0.4 * (tip.y - base.y), 0.4 * (base.x - tip.x)];
-  const corners = [{ x: base.x + dx, y: base.y + dy }, tip, { x: base.x - dx, y: base.y - dy }];
+  const corners = arrowhead(line, HEAD_LENGTH, 0.4);
   const shape = stroke([corners], colour, kind === "open" ? 1.8 : 1.2);
   if (kind === "open") return shape;
   const fill = kind === "filled" ? colour : palette.panel;
