@@ -1,4 +1,3 @@
-import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -83,7 +82,10 @@ export async function servePage(
       else response.writeHead(200, { ...HEADERS, "content-type": type, "content-length": content.length }).end(content);
     }
   });
-  await once(server.listen(port, HOST), "listening");
+  await new Promise<void>((resolve, reject) => {
+    server.once("error", reject);
+    server.listen(port, HOST, resolve);
+  });
   return {
     address: `http://${HOST}:${(server.address() as AddressInfo).port}/?live`,
     send: (data) => {
