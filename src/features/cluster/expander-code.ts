@@ -131,9 +131,9 @@ function writeEmit(code: Code<["i32", "i32"]>, plan: ExpanderPlan, drain: Callee
     (all: Load): Load =>
     (word) =>
       all(keyWords64 + word);
-  const goOn = (): void => void code.i32(0).op("return");
+
   store(code, cell.branch, () => load(code, cell.branch).tee(branch).i32(1).op("i32.add"));
-  load(code.get(branch), cell.firstBranch).op("i32.lt_u").if("none", goOn);
+  load(code.get(branch), cell.firstBranch).op("i32.lt_u").returnIf(0);
   const successor = inLocals(code, words64, loadPacked(code, state, plan));
   code.add(transition, 1).get(transition).memory("i32.load8_u", plan.isChanged).op("i32.eqz");
   code.if("none", () => {
@@ -149,7 +149,7 @@ function writeEmit(code: Code<["i32", "i32"]>, plan: ExpanderPlan, drain: Callee
       .elementAddress(plan.state + 8, plan.front)
       .set(at);
     differ(code, successor, inMemory(code, at), words64);
-    code.get(at).memory("i32.load", plan.state).get(turn).op("i32.ne", "i32.or", "i32.eqz").if("none", goOn);
+    code.get(at).memory("i32.load", plan.state).get(turn).op("i32.ne", "i32.or", "i32.eqz").returnIf(0);
     storeWords(code, at, successor, words64).get(at).get(turn).memory("i32.store", plan.state);
   });
   load(code, cell.write).set(at);
@@ -160,7 +160,7 @@ function writeEmit(code: Code<["i32", "i32"]>, plan: ExpanderPlan, drain: Callee
     .get(branch)
     .memory("i32.store", plan.state + 4);
   store(code, cell.write, () => code.add(at, plan.state + 8).get(at));
-  code.get(at).i32(plan.recordsEnd).op("i32.lt_u").if("none", goOn);
+  code.get(at).i32(plan.recordsEnd).op("i32.lt_u").returnIf(0);
   code.call(drain);
 }
 

@@ -163,8 +163,7 @@ function writeChoose(at: number, { context, choices, state, truths, tables }: Se
   code.i32(before).memory("i32.load").set(all);
   for (const part of present(choices.parts[at])) {
     code.call(writePart(part, state, context));
-    code.tee(truth).op("i32.eqz");
-    code.if("none", () => code.i32(FALSE).op("return"));
+    code.tee(truth).op("i32.eqz").returnIf(FALSE);
     code.get(all).get(truth).op("i32.or").set(all);
   }
   code.i32(before).get(all).memory("i32.store", 4).i32(TRUE);

@@ -160,7 +160,7 @@ export function writeMayTerminate(evaluation: EvaluationContext): DefinedFunctio
       testAllDone(index, f);
       code.op("i32.and");
     });
-    code.if("none", () => code.i32(1).op("return"));
+    code.returnIf(1);
   }
   if (predicate === undefined) code.i32(0);
   else code.call(predicate);

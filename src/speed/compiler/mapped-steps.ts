@@ -46,8 +46,7 @@ export function emitMappedSteps(
   const [packed, isPermuted] = code.parameters;
   unpackState(packed, from, f);
   const permutation = symmetry === undefined ? new Map() : permuteIf(isPermuted, from, symmetry, f);
-  code.i32(1).call(map).i32(1).op("i32.ne");
-  code.if("none", () => code.i32(0).op("return"));
+  code.i32(1).call(map).i32(1).op("i32.ne").returnIf(0);
   code.i32(mapped).memory("i32.load").set(state);
   pushNumber(code, state);
 

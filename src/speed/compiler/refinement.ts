@@ -44,8 +44,7 @@ export function writeRefinedStep(
   const [truth, state] = code.locals("i32", "i32");
   const mapOrReturn = (address: number, isSource: number): void => {
     f.copyState(address, abstract.from);
-    code.i32(isSource).call(map).tee(truth).i32(1).op("i32.ne");
-    code.if("none", () => code.get(truth).op("return"));
+    code.i32(isSource).call(map).tee(truth).i32(1).op("i32.ne").returnIf(truth);
     code.i32(mapped).memory("i32.load").set(state);
   };
   // All steps of a state are checked in a row, so its mapped state is computed once.
@@ -60,13 +59,13 @@ export function writeRefinedStep(
   });
   mapOrReturn(next, 0);
   testSame(code, state, before, words);
-  code.if("none", () => code.i32(1).op("return"));
+  code.returnIf(1);
   copy(code, state, after, words);
   if (!isSwitchedOff("refined-steps")) {
     const entry = pushEntry(code, before, state, { words, table });
     testSame(code, entry, before, words);
     testSame(code, entry, after, words, 4 * words);
-    code.op("i32.and").if("none", () => code.i32(1).op("return"));
+    code.op("i32.and").returnIf(1);
   }
   code.i32(isFound).i32(0).memory("i32.store");
   code.i32(before).call(abstract.expand);

@@ -225,6 +225,14 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
     });
   }
 
+  /** Pops a condition, and returns from the function if it is not 0. The result is a constant or a local (i32). */
+  returnIf(result?: number | Local): this {
+    return this.if("none", () => {
+      if (result !== undefined) this.push(result);
+      this.op("return");
+    });
+  }
+
   /** Repeats the body until it branches to `exit`. A branch to `next` starts the body again. */
   repeat(body: (exit: Label, next: Label) => void): this {
     return this.block("none", (exit) => {

@@ -104,8 +104,7 @@ function writeOnceFunction(
   const inner = new FunctionContext(context, code, counters, frames);
   const type = inner.typing.of(expr);
   const [state, value] = [context.module.global("i32"), context.module.global(stackType(type))];
-  code.getGlobal(state);
-  code.if("none", () => code.op("return"));
+  code.getGlobal(state).returnIf();
   code.block("none", (fault) => {
     inner.catching(fault, () => evaluateInline(expr, inner));
     keepNodes(inner);

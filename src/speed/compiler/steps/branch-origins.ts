@@ -46,8 +46,7 @@ export function restoringTransfer(f: FunctionContext, branch: Pick<Branch, "tran
 export function returnUnlessWanted(kind: number, f: FunctionContext, branch: Pick<Branch, "transition">): void {
   const transfers = transfersOf(f, branch);
   if (transfers === undefined) return;
-  f.code.i32(kind).call(transfers.isWanted).op("i32.eqz");
-  f.code.if("none", () => f.code.i32(0).op("return"));
+  f.code.i32(kind).call(transfers.isWanted).op("i32.eqz").returnIf(0);
 }
 
 interface Transfer {

@@ -99,7 +99,7 @@ function writeCatching(f: FunctionContext, branch: Omit<Branch, "next">, body: (
 
 /** Returns 1 from the function if the number on the stack is not 0. */
 export function stopIf(f: FunctionContext): void {
-  f.code.if("none", () => f.code.i32(1).op("return"));
+  f.code.returnIf(1);
 }
 
 /** Runs the body on a copy of the state. `FunctionContext.copyBeforeWrite` makes the copy before the first write. */
@@ -159,7 +159,7 @@ export function defineDiffers(context: ModuleContext, from = context.frames.at(0
     for (let word = 0; word < context.layout.words; word++) {
       code.get(state).memory("i32.load", 4 * word);
       code.i32(0).memory("i32.load", from + 4 * word);
-      code.op("i32.ne").if("none", () => code.i32(1).op("return"));
+      code.op("i32.ne").returnIf(1);
     }
     code.i32(0);
   });

@@ -76,7 +76,7 @@ export function defineRepresentative(
     storeOrders(orderings, chosen, f);
     code.get(flags);
     if (undetermined.length === 0) code.i32(MOVED).op("i32.and");
-    code.op("i32.eqz").if("none", () => code.get(state).op("return"));
+    code.op("i32.eqz").returnIf(state);
     const frames = [context.allocate(context.frames.bytes), context.allocate(context.frames.bytes)] as const;
     f.copyState(state, frames[0]);
     const pushLabelled = (): void => {

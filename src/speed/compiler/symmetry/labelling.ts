@@ -146,8 +146,7 @@ class LabellingWriter {
           pushEntered().op("i32.eqz").brIf(skip);
           variables.load(code, COMMON).get(level).op("i32.gt_s");
           code.if("none", () => variables.store(code, COMMON, level));
-          code.get(level).i32(1).op("i32.add").call(this.#search).tee(next).get(level).op("i32.lt_s");
-          code.if("none", () => code.get(next).op("return"));
+          code.get(level).i32(1).op("i32.add").call(this.#search).tee(next).get(level).op("i32.lt_s").returnIf(next);
         }),
       );
       code.get(level);
@@ -231,7 +230,7 @@ class LabellingWriter {
           parents.store(code, at, at);
         });
       });
-      code.get(comparison).if("none", () => code.get(level).op("return"));
+      code.get(comparison).returnIf(level);
       code.for(at, 0, size, () => {
         this.#findRoot(order.load(code, at), one);
         this.#findRoot(bestOrder.load(code, at), other);

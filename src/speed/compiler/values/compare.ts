@@ -181,7 +181,7 @@ function compareInterned(left: Place, right: Place, f: FunctionContext): void {
       .get(other)
       .call(define(nodeElementOf(left.type), f.context))
       .tee(order);
-    code.if("none", () => code.get(order).op("return"));
+    code.returnIf(order);
   });
 }
 

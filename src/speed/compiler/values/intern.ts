@@ -37,8 +37,7 @@ export function defineIntern(context: ModuleContext): DefinedFunction {
 function internWords(code: Code, address: Local, words: Local, context: ModuleContext): void {
   const allocator = defineAllocate(context);
   const [bucket, head, node, fresh] = code.locals("i32", "i32", "i32", "i32");
-  code.get(words).op("i32.eqz");
-  code.if("none", () => code.i32(0).op("return"));
+  code.get(words).op("i32.eqz").returnIf(0);
   pushBucketOfWords(code, address, words);
   code.set(bucket);
   code.loop("none", (again) => {
@@ -192,8 +191,7 @@ function defineRehash(context: ModuleContext): DefinedFunction {
     const [count, buckets, bucket, old] = code.locals("i32", "i32", "i32", "i32");
     const [node, next, words, address] = code.locals("i32", "i32", "i32", "i32");
     code.i32(heap.mask).memory("i32.load").i32(1).op("i32.add").set(count);
-    code.get(count).i32(heap.count).memory("i32.load").op("i32.ge_u");
-    code.if("none", () => code.op("return"));
+    code.get(count).i32(heap.count).memory("i32.load").op("i32.ge_u").returnIf();
     code.i32(heap.buckets).memory("i32.load").set(old);
     code.get(count).i32(4).op("i32.shl").call(allocator).set(buckets);
     code.i32(heap.buckets).get(buckets).memory("i32.store");

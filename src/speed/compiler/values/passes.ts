@@ -176,8 +176,7 @@ function replaceIf(comparison: "i32.lt_u" | "i32.gt_u", address: Local, code: Co
  */
 function waitUntilAlone(code: Code): void {
   const running = code.local("i32");
-  code.i32(heap.running).atomic("i32.atomic.load").op("i32.eqz");
-  code.if("none", () => code.i32(0).op("return"));
+  code.i32(heap.running).atomic("i32.atomic.load").op("i32.eqz").returnIf(0);
   code.i32(heap.running).i32(-1).atomic("i32.atomic.rmw.add").op("drop");
   code.repeat((alone) => {
     code.i32(heap.running).i32(0).i32(1).atomic("i32.atomic.rmw.cmpxchg").tee(running).op("i32.eqz").brIf(alone);

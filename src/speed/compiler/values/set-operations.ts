@@ -32,7 +32,7 @@ export function defineChange(change: Change, of: Type, context: ModuleContext): 
     if (change !== "insert") {
       code.get(at).i32(1).op("i32.and");
       if (change === "without") code.op("i32.eqz");
-      code.if("none", () => code.get(set).op("return"));
+      code.returnIf(set);
     }
     const { element } = context.heap;
     const [removed, inserted] = change === "without" ? [words, 0] : [0, words];
@@ -152,8 +152,7 @@ export function defineFind(of: Type, context: ModuleContext): DefinedFunction {
         comparePlaces(element, wanted, f);
         code.set(order);
       }
-      code.get(order).op("i32.eqz");
-      code.if("none", () => code.i32(1).op("return"));
+      code.get(order).op("i32.eqz").returnIf(1);
       code.get(order).i32(0).op("i32.lt_s");
     });
     code.i32(0);
@@ -165,17 +164,14 @@ export function defineIsSubset(of: Type, context: ModuleContext): DefinedFunctio
   return context.define(`subset ${JSON.stringify(of)}`, ["i32", "i32"], ["i32"], (f, left, right) => {
     const { code } = f;
     const searchFunction = defineFind(of, context);
-    code.get(left).get(right).op("i32.eq");
-    code.if("none", () => code.i32(1).op("return"));
+    code.get(left).get(right).op("i32.eq").returnIf(1);
     pushLength(left, of, f);
     pushLength(right, of, f);
-    code.op("i32.gt_u");
-    code.if("none", () => code.i32(0).op("return"));
+    code.op("i32.gt_u").returnIf(0);
     forEachElement(left, of, f, (element) => {
       code.get(right);
       pushOperand(element, f);
-      code.call(searchFunction).op("i32.eqz");
-      code.if("none", () => code.i32(0).op("return"));
+      code.call(searchFunction).op("i32.eqz").returnIf(0);
     });
     code.i32(1);
   });

@@ -150,8 +150,7 @@ export class TransitionCache {
       emit.memory("i32.load", size + field.count).tee(count);
       emit.i32(1).op("i32.add");
       emit.memory("i32.store", size + field.count);
-      emit.get(count).i32(MAX_BRANCHES).op("i32.ge_u");
-      emit.if("none", () => emit.i32(1).op("return"));
+      emit.get(count).i32(MAX_BRANCHES).op("i32.ge_u").returnIf(1);
       const successor = loadPacked(emit, emit.parameters[0], this.#plan);
       emit.getGlobal(this.#source).set(source);
       for (let word = 0; word < this.#plan.words64; word++) {

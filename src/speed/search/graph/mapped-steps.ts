@@ -97,7 +97,7 @@ function writeEmit(
     .tee(step)
     .i32(steps + STEPS * STEP)
     .op("i32.ge_u");
-  code.if("none", () => code.i32(1).op("return"));
+  code.returnIf(1);
   code.get(step).get(number).memory("i32.store");
   code.get(step).get(actor).memory("i32.store", 4);
   code.i32(next).get(step).i32(STEP).op("i32.add").memory("i32.store");

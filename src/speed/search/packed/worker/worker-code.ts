@@ -134,7 +134,7 @@ function writeExpandBlock(
   const [at, steps] = code.locals("i32", "i64");
   const branches = code.local("i32");
   const state = (): Code => code.get(at).elementAddress(plan.state, plan.states);
-  const stopIf = (): Code => code.if("none", () => code.op("return"));
+
   const expandState = (): void => {
     code.i32(0).set(branches);
     code.block("none", (done) => {
@@ -147,8 +147,7 @@ function writeExpandBlock(
         code.i32(area.start).get(at).memory("i32.load8_u", plan.sleepSets).memory("i32.store", own.sleepSet);
       watch?.beginState(code);
       state().call(expand);
-      code.i32(area.start).memory("i64.load", own.hasEvent).i64(0).op("i64.ne");
-      stopIf();
+      code.i32(area.start).memory("i64.load", own.hasEvent).i64(0).op("i64.ne").returnIf();
       code.i32(area.start).memory("i32.load", own.key).set(branches);
       watch?.endState(code, written);
       if (!hasCrashes) code.get(branches).brIf(done);
@@ -157,10 +156,7 @@ function writeExpandBlock(
     });
     code.get(at).i32(2).op("i32.shl").get(branches).memory("i32.store", plan.branches);
   };
-  const emptyStage = (): void => {
-    code.call(route);
-    stopIf();
-  };
+  const emptyStage = (): Code => code.call(route).returnIf();
   code.get(first).set(at);
   if (transitions === undefined) code.for(at, at, end, expandState);
   else transitions.forEachState(code, at, end, expandState, emptyStage);
