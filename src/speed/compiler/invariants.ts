@@ -114,7 +114,7 @@ export function writeCheckStep(
 
 /** Counts a state outside a constraint. `at` is the address of the counters. */
 function countExcluded(at: number, number: Local, code: Code): void {
-  code.i32(at).i32(at).memory("i32.load").i32(1).op("i32.add").memory("i32.store");
+  code.addAt(at, 1);
   code.i32(at).get(number).i32(at).memory("i32.load", 4);
   code.get(number).i32(at).memory("i32.load", 4).op("i32.lt_u", "select").memory("i32.store", 4);
 }

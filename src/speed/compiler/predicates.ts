@@ -137,11 +137,7 @@ function writeView(parts: readonly ExprPart[], frame: number, context: ModuleCon
     withNames(each, f, () => withSpan(each.expr.span, () => evaluateAs(each.expr, into.type, f)));
     fill(into, f);
   };
-  code
-    .i32(at)
-    .i32(0)
-    .i32(4 * words + 8)
-    .memoryFill();
+  code.i32(at).memoryFill(4 * words + 8);
   for (const [item, each] of parts.entries())
     writeOrMark(f, () => write(each, item), part(place, present(partsOf(all)[parts.length + item])));
   code.i32(at).i32(words).call(defineIntern(context));

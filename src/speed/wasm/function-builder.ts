@@ -270,6 +270,16 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
     return this.get(local).push(amount).op("i32.add").set(local);
   }
 
+  /** Adds to the 32-bit number at an address. */
+  addAt(address: number, amount: number): this {
+    return this.i32(address).i32(address).memory("i32.load").i32(amount).op("i32.add").memory("i32.store");
+  }
+
+  /** Pushes the lesser of two unsigned numbers (i32). */
+  min(one: number | Local, other: number | Local): this {
+    return this.push(one).push(other).push(one).push(other).op("i32.lt_u", "select");
+  }
+
   /** Replaces the index on the stack by the address of the element, of `size` bytes, in an array. */
   elementAddress(size: number, array: number | Local): this {
     return this.i32(size).op("i32.mul").push(array).op("i32.add");
@@ -318,7 +328,9 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
     return this;
   }
 
-  memoryFill(): this {
+  /** Sets this many bytes from the address on the stack on. */
+  memoryFill(bytes: number, value = 0): this {
+    this.i32(value).i32(bytes);
     this.#bytes.all([0xfc, 0x0b, 0x00]);
     return this;
   }

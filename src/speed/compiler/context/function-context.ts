@@ -285,8 +285,4 @@ export class FunctionContext {
     const address = this.counters[counter] + 4 * site;
     if (!this.code.hasDominatingMark(address)) this.code.i32(address).i32(1).memory("i32.store");
   }
-
-  increment(address: number): void {
-    this.code.i32(address).i32(address).memory("i32.load").i32(1).op("i32.add").memory("i32.store");
-  }
 }

@@ -49,10 +49,7 @@ export function clear(place: Place, f: FunctionContext): void {
   const { code } = f;
   if (isWide(place.type)) {
     pushAddress(place, f);
-    code
-      .i32(0)
-      .i32(wordsOf(place.type) * 4)
-      .memoryFill();
+    code.memoryFill(wordsOf(place.type) * 4);
     return;
   }
   const width = widthOf(place.type);

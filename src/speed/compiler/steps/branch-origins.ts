@@ -17,8 +17,7 @@ export function setOrigin(actor: number, alternative: number, { code, context: {
 
 export function addToOrigin(cell: keyof typeof originCells, amount: number, { code, context }: FunctionContext): void {
   if (context.host.origin === undefined || amount === 0) return;
-  const address = context.host.origin + originCells[cell];
-  code.i32(address).i32(address).memory("i32.load").i32(amount).op("i32.add").memory("i32.store");
+  code.addAt(context.host.origin + originCells[cell], amount);
 }
 
 /** Returns undefined unless the branch is emitted in a calm run. */

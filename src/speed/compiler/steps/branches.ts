@@ -55,8 +55,7 @@ export function whileEntered(
   write: () => void,
 ): void {
   const add = (change: number): void => {
-    if (part?.branches.includes(named?.path ?? ""))
-      code.i32(part.entered).i32(part.entered).memory("i32.load").i32(change).op("i32.add").memory("i32.store");
+    if (part?.branches.includes(named?.path ?? "")) code.addAt(part.entered, change);
   };
   add(1);
   write();

@@ -21,11 +21,7 @@ import { writeStatements } from "./statements.js";
 export function writeInitial(context: ModuleContext, armsAddress: number): DefinedFunction {
   const { defined: branches, f } = context.beginFunction([], ["i32"]);
   f.frame = f.frames.at(0);
-  f.code
-    .i32(f.frame)
-    .i32(0)
-    .i32(context.layout.words * 4)
-    .memoryFill();
+  f.code.i32(f.frame).memoryFill(context.layout.words * 4);
   const start = { transition: -1, running: undefined, fullMailboxes: armsAddress };
   writeAlternative(f, start, (branch) => writeInitialisations(0, f, branch));
   f.code.i32(0);

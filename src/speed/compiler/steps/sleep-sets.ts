@@ -275,8 +275,7 @@ export class SleepSets {
 
   /** Counts a branch that is not emitted. The parent state has counted it as tried. */
   #count(code: Code, transition: Local): void {
-    const { branches: emitted } = this.#cells;
-    code.i32(emitted).i32(emitted).memory("i32.load").i32(1).op("i32.add").memory("i32.store");
+    code.addAt(this.#cells.branches, 1);
     this.#profiling?.countSkipped(code, transition);
   }
 

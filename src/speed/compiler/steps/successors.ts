@@ -173,7 +173,7 @@ function createContext({ context, frames }: StepContext, defined: DefinedFunctio
 
 function countTried(transition: number, { tried }: StepContext, f: FunctionContext): void {
   if (tried === undefined) return;
-  f.increment(tried + transition * 4);
+  f.code.addAt(tried + transition * 4, 1);
   f.context.profiling?.countTried(f.code, transition);
 }
 

@@ -69,7 +69,7 @@ export class Partition {
           () => code.get(at).set(start),
           () => {
             levels.store(code, at, INSIDE_CELL);
-            code.get(first).get(start).get(first).get(start).op("i32.lt_u", "select").set(first);
+            code.min(first, start).set(first);
           },
         );
         cells.store(code, () => order.load(code, at), start);

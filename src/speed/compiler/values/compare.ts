@@ -192,7 +192,7 @@ function defineCompareEntries(of: Type, context: ModuleContext): DefinedFunction
     pushLength(left, of, f);
     pushLength(right, of, f);
     const [other, one] = [f.pop("i32"), f.pop("i32")];
-    code.get(one).get(other).get(one).get(other).op("i32.lt_u", "select");
+    code.min(one, other);
     f.forEachIndex(f.pop("i32"), (at) => {
       const [first, second] = [elementIn(left, of, at, f), elementIn(right, of, at, f)];
       returnUnlessEqual(itemIn(second, 0), itemIn(first, 0), f);

@@ -310,7 +310,7 @@ export function newPlace(type: Type, f: FunctionContext): Place {
   f.live?.push({ address: at, bytes });
   if (bytes > MAX_COPIED_WORDS * 4) {
     pushAddress(place, f);
-    code.i32(0).i32(bytes).memoryFill();
+    code.memoryFill(bytes);
     return place;
   }
   forEachPair(bytes / 4, (_, store, offset) => {

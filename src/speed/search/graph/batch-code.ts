@@ -295,11 +295,7 @@ function writeSteps(code: Code<["i32", "i32"]>, known: number | undefined, plan:
   word(count)
     .memory("i32.load", ends - 4)
     .set(end);
-  code
-    .i32(plan.lastSources)
-    .i32(0xff)
-    .i32(4 * TARGET_CLASSES)
-    .memoryFill();
+  code.i32(plan.lastSources).memoryFill(4 * TARGET_CLASSES, 0xff);
   code.for(at, 0, end, () => {
     code
       .get(at)
@@ -369,8 +365,7 @@ function writeTruth(code: Code<["i32"]>, truth: Callee, truths: number, plan: Bl
       code.i32(2).set(found).get(at).memory("i32.load8_u", plan.excluded).op("i32.eqz");
       code.if("none", evaluate);
     } else evaluate();
-    code.get(at).get(found).i32(2).get(found).i32(2).op("i32.lt_u", "select");
-    code.memory("i32.store8", truths);
+    code.get(at).min(found, 2).memory("i32.store8", truths);
   });
 }
 

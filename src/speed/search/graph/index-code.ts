@@ -143,7 +143,7 @@ function writeHomes(code: Code, state: Local, count: Local, plan: IndexPlan): vo
 function eachChunk(code: Code, left: Local, count: Local, body: () => void): void {
   code.repeat((out) => {
     code.get(left).op("i32.eqz").brIf(out);
-    code.get(left).i32(CHUNK).get(left).i32(CHUNK).op("i32.lt_u", "select").set(count);
+    code.min(left, CHUNK).set(count);
     body();
     code.get(left).get(count).op("i32.sub").set(left);
   });

@@ -64,7 +64,7 @@ function writeRange(code: Code<["i32"]>, words64: number, keyWords64: number): v
   code.i32(-1).set(least).i32(0).set(greatest);
   eachHash(code, keyWords64, 8 * words64, (hashed) => {
     code.get(hashed).i64(32).op("i64.shr_u", "i32.wrap_i64").set(high);
-    code.get(high).get(least).get(high).get(least).op("i32.lt_u", "select").set(least);
+    code.min(high, least).set(least);
     code.get(high).get(greatest).get(high).get(greatest).op("i32.gt_u", "select").set(greatest);
   });
   store(code, cell.least, () => code.get(least));

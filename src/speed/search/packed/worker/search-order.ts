@@ -90,7 +90,7 @@ function storeStarts(code: Code, block: Local, position: Local, plan: Plan): voi
   load(code, cell.count).set(count);
   load(code, cell.block).get(block).op("i32.mul").set(state);
   load(code, cell.block).get(state).op("i32.add").set(end);
-  code.get(end).get(count).get(end).get(count).op("i32.lt_u", "select").set(end);
+  code.min(end, count).set(end);
   code.for(state, state, end, () => {
     word().get(position).memory("i32.store", plan.starts);
     word().memory("i32.load", plan.branches).get(position).op("i32.add").set(position);

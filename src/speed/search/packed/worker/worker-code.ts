@@ -221,12 +221,8 @@ function acceptRecord(
   branchIndexOf(code, record, plan).set(branch);
   if (plan.hasSleepSets)
     code.get(at).get(record).memory("i32.load8_u", plan.state).memory("i32.store8", plan.newSleepSets);
-  code.get(at).i32(5).op("i32.mul").get(branch).i32(WIDE);
-  code
-    .get(branch)
-    .i32(WIDE)
-    .op("i32.lt_u", "select")
-    .memory("i32.store8", plan.predecessors + 4);
+  code.get(at).i32(5).op("i32.mul").min(branch, WIDE);
+  code.memory("i32.store8", plan.predecessors + 4);
   code
     .get(branch)
     .i32(WIDE)
