@@ -108,6 +108,12 @@ export class FunctionContext {
     return types.map((type) => this.local(type)) as Locals<Types>;
   }
 
+  /** Returns a new local that is 0. One that is reused would still hold its old value. */
+  zeroed(type: "i32" | "i64"): Local {
+    this.code[type](0);
+    return this.pop(type);
+  }
+
   /** Pops a value into a new local. */
   pop(type: ValueType): Local {
     const local = this.local(type);

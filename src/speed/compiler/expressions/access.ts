@@ -121,9 +121,8 @@ export function popPositionIndex(sequence: SequenceView, span: Span, f: Function
   code.get(position).i64(1).op("i64.lt_s");
   code.get(position).get(sequence.length).op("i64.extend_i32_u", "i64.gt_s", "i32.or");
   f.failIf(span);
-  const at = f.local("i32");
-  code.get(position).op("i32.wrap_i64").i32(1).op("i32.sub").set(at);
-  return at;
+  code.get(position).op("i32.wrap_i64").i32(1).op("i32.sub");
+  return f.pop("i32");
 }
 
 /** Fails at the span if the key at the index is not a process, so that the process's variable has no value for it. */
@@ -155,8 +154,8 @@ export function evaluateAt(expr: ExprNode<"at">, f: FunctionContext): Type {
     code.i64(only).op("i64.eq");
     return BOOL;
   }
-  const label = f.local("i64");
-  code.set(label).i32(0);
+  const label = f.pop("i64");
+  code.i32(0);
   for (const each of expr.labels) code.get(label).i64(each).op("i64.eq", "i32.or");
   return BOOL;
 }

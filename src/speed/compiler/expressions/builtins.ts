@@ -96,8 +96,7 @@ const COUNT = range(0, MAX_SET_SIZE);
 /** Pushes the size of a filter without building its set. */
 function countElements(filter: ExprNode<"filter">, f: FunctionContext): Type {
   const { code } = f;
-  const count = f.local("i32");
-  code.i32(0).set(count);
+  const count = f.zeroed("i32");
   forEachPass(elementsOfFilter(filter, f), f, () => code.add(count, 1));
   code.get(count).i32(MAX_SET_SIZE).op("i32.gt_u");
   f.failIf(filter.span);
@@ -251,8 +250,7 @@ function evaluateDomain(argument: Expr, expr: ExprNode<"builtin">, f: FunctionCo
       add(builder, source.key, f);
     });
   } else {
-    const at = f.local("i32");
-    code.i32(0).set(at);
+    const at = f.zeroed("i32");
     allValues(source.key, f).each((key) => {
       ifPresent(element(place, at, f), "none", f, () => {
         code.get(key);

@@ -60,8 +60,7 @@ function outline(expr: ExprNode<"call">, types: readonly Type[], f: FunctionCont
     code.op("return");
   });
   inner.returnError();
-  if (stackType(type) === "i32") code.i32(0);
-  else code.i64(0);
+  code[stackType(type)](0);
   return { defined, type, mayFail: inner.mayFail };
 }
 

@@ -30,8 +30,7 @@ export function evaluateQuantifier(expr: ExprNode<"quantifier">, f: FunctionCont
   const { code } = f;
   const decisive = expr.quantifier === "exists" ? 1 : 0;
   const result = f.local("i32");
-  const hasChoice = expr.site === undefined || f.counters === undefined ? undefined : f.local("i32");
-  if (hasChoice) code.i32(0).set(hasChoice);
+  const hasChoice = expr.site === undefined || f.counters === undefined ? undefined : f.zeroed("i32");
   code.i32(decisive).set(result);
   const writeLoops = (options: ChoiceOptions) =>
     code.block("none", (decided) => {
@@ -129,8 +128,7 @@ export function evaluateFunction(expr: ExprNode<"function">, f: FunctionContext)
   const isPartial = kindOf(expr.type, "function").value.kind === "option";
   const target = newPlace(type, f);
   const isCovering = isPartial || hasAllKeys(expr, type.key);
-  const covered = isCovering ? undefined : f.local("i32");
-  if (covered) code.i32(0).set(covered);
+  const covered = isCovering ? undefined : f.zeroed("i32");
   forEachChoice(expr.binders, f, (chosen) => {
     const at = popKeyIndex(pushChosenKey(chosen, f), type.key, expr.span, f);
     evaluateAs(expr.body, type.value, f);

@@ -45,8 +45,7 @@ export function evaluateSparseFunction(
   f: FunctionContext,
   pushKey: (chosen: readonly Choice[]) => Type,
 ): Type {
-  const count = f.local("i32");
-  f.code.i32(0).set(count);
+  const count = f.zeroed("i32");
   const builder = beginNode(nodeElementOf(type), f);
   forEachChoice(expr.binders, f, (chosen) => {
     const key = popKey(pushKey(chosen), type.key, expr.span, f);

@@ -80,12 +80,11 @@ function combineBits(
     code.get(left).get(right).i64(-1).op("i64.xor", "i64.and");
     return;
   }
-  const operand = f.local("i64");
   // WebAssembly takes the length of a shift modulo 64.
   if (operator === "<<" || operator === ">>")
     code.get(right).i64(MAX_SHIFT).get(right).i64(MAX_SHIFT).op("i64.lt_s", "select");
   else code.get(right);
-  code.set(operand);
+  const operand = f.pop("i64");
   if (operator === "<<" && mayOverflow) {
     code.get(left).i64(MAX_INT).get(operand).op("i64.shr_u", "i64.gt_s");
     f.failIf(span);

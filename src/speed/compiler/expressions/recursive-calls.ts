@@ -76,8 +76,7 @@ function defineRecursive(call: ExprNode<"recursiveCall">, cycle: Cycle, f: Funct
       code.op("return");
     });
     inner.returnError();
-    if (stackType(result) === "i32") code.i32(0);
-    else code.i64(0);
+    code[stackType(result)](0);
   });
   return defined;
 }

@@ -158,10 +158,9 @@ function copyElements(from: SequenceView, target: Place, start: Local | undefine
   const { code } = f;
   if (from.type.max === 0) return;
   f.forEachIndex(from.length, (at) => {
-    const into = f.local("i32");
     code.get(at);
     if (start !== undefined) code.get(start).op("i32.add");
-    code.set(into);
+    const into = f.pop("i32");
     transfer(from.element(at), element(target, into, f), f);
   });
 }

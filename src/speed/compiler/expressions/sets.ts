@@ -108,9 +108,8 @@ function tryChangeByElement(
   code.op("i32.wrap_i64");
   const set = f.pop("i32");
   evaluateAs(only, type.of, f);
-  const slot = f.local("i64");
   toSlot(type.of, f);
-  code.set(slot);
+  const slot = f.pop("i64");
   code
     .get(set)
     .get(slot)

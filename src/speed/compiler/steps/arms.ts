@@ -17,10 +17,7 @@ const FIRST_NAME = 2 ** 29;
 export function deferArms(body: Block, address: number | undefined, f: FunctionContext): void {
   if (address === undefined) return;
   const arms = statementsIn(body).flatMap((each) => ("marks" in each ? (each.marks?.flat() ?? []) : []));
-  for (const word of masksOf(arms).keys()) {
-    f.code.i32(0);
-    f.names.set(FIRST_NAME + word, f.pop("i32"));
-  }
+  for (const word of masksOf(arms).keys()) f.names.set(FIRST_NAME + word, f.zeroed("i32"));
 }
 
 /** Gives one alternative of a choice its own locals. */

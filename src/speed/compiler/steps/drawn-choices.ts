@@ -59,8 +59,7 @@ export function drawnFrom(
 /** Returns a local that is 1 if a guard is false. An error is left to the branch, which evaluates the guards again. */
 function evaluateBlocked(guards: readonly Expr[], f: FunctionContext): Local {
   const { code } = f;
-  const isBlocked = f.local("i32");
-  code.i32(0).set(isBlocked);
+  const isBlocked = f.zeroed("i32");
   code.block("none", (end) =>
     f.catching(end, () => {
       for (const guard of guards) {

@@ -234,8 +234,7 @@ function permuteIfLess(
 ): DefinedFunction {
   const { defined, code, f } = context.beginFunction(["i32", "i32", "i32"], ["i32"]);
   const [state, candidate, best] = code.parameters;
-  const order = f.local("i32");
-  code.i32(0).set(order);
+  const order = f.zeroed("i32");
   code.block("none", (greater) => {
     for (const [at, slot] of slots.entries()) {
       code.get(state).get(candidate).call(present(permutes[at]));

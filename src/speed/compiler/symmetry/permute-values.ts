@@ -222,10 +222,9 @@ export class ValuePermuter {
     const table = this.hasMembers(type.key) ? this.#tableOf(type.key) : undefined;
     f.forEachIndex(sizeOf(type.key), (at) =>
       f.scoped(() => {
-        const to = f.local("i32");
         code.get(at);
         if (table !== undefined) code.i32(2).op("i32.shl").memory("i32.load", table);
-        code.set(to);
+        const to = f.pop("i32");
         move(element(source, at, f), element(target, to, f), at);
       }),
     );

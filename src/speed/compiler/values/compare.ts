@@ -206,11 +206,10 @@ function defineCompareEntries(of: Type, context: ModuleContext): DefinedFunction
 function defineCompareNodes(of: Type, context: ModuleContext): DefinedFunction {
   return context.define(`nodes ${JSON.stringify(of)}`, ["i32", "i32"], ["i32"], (f, left, right) => {
     const { code } = f;
-    const [one, other] = f.locals("i32", "i32");
     pushLength(left, of, f);
-    code.set(one);
+    const one = f.pop("i32");
     pushLength(right, of, f);
-    code.set(other);
+    const other = f.pop("i32");
     code.get(one).get(other).op("i32.ne");
     code.if("none", () => code.i32(-1).i32(1).get(one).get(other).op("i32.lt_u", "select", "return"));
     f.forEachIndex(one, (at) => returnUnlessEqual(elementIn(left, of, at, f), elementIn(right, of, at, f), f));

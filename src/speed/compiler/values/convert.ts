@@ -165,8 +165,7 @@ function convertByEntries(
     return;
   }
   const target = newPlace(to, f);
-  const count = f.local("i32");
-  code.i32(0).set(count);
+  const count = f.zeroed("i32");
   forEachHeldEntry(source, f, (key, value) => {
     read(key, f);
     convert(key.type, to.key, f, onMismatch);
@@ -199,8 +198,7 @@ function forEachKey(keys: Type, f: FunctionContext, body: (key: Local, at: Local
     return;
   }
   const all: TypeOf<"set"> = { kind: "set", of: keys };
-  const at = f.local("i32");
-  f.code.i32(0).set(at);
+  const at = f.zeroed("i32");
   pushConstant(domainOf(keys), all, f);
   forEachElementOf(all, f.popToLocal(all), f, (key) => {
     body(key, at);

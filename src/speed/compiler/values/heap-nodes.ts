@@ -16,9 +16,8 @@ import { defineSort } from "./sort.js";
 
 /** Pops an interned value (i64) and returns the address of its node (i32). */
 export function popNode(f: FunctionContext): Local {
-  const node = f.local("i32");
-  f.code.op("i32.wrap_i64").i32(2).op("i32.shl").set(node);
-  return node;
+  f.code.op("i32.wrap_i64").i32(2).op("i32.shl");
+  return f.pop("i32");
 }
 
 export function pushLength(node: Local, of: Type, f: FunctionContext): void {
@@ -61,10 +60,9 @@ export function pushSlot(node: Local, of: Type, index: Local, { code }: Function
 
 export function forEachElement(node: Local, of: Type, f: FunctionContext, body: (element: Place) => void): void {
   const { code } = f;
-  const [at, count] = f.locals("i32", "i32");
+  const at = f.local("i32");
   pushLength(node, of, f);
-  code.set(count);
-  code.for(at, 0, count, () => body(elementIn(node, of, at, f)));
+  code.for(at, 0, f.pop("i32"), () => body(elementIn(node, of, at, f)));
 }
 
 /*
@@ -91,12 +89,9 @@ export function appendElement(builder: NodeBuilder, f: FunctionContext): void {
 
 export function appendSlot({ of }: NodeBuilder, f: FunctionContext): void {
   const { code, context } = f;
-  const slot = f.local("i64");
-  code
-    .set(slot)
-    .i32(elementWords(of) * 4)
-    .call(defineReserve(context))
-    .get(slot);
+  const slot = f.pop("i64");
+  const bytes = elementWords(of) * 4;
+  code.i32(bytes).call(defineReserve(context)).get(slot);
   code.memory(elementWords(of) === 1 ? "i64.store32" : "i64.store", context.heap.buffer);
 }
 
@@ -118,17 +113,16 @@ export function toSlot(of: Type, f: FunctionContext): void {
 
 /** Pushes the sequence of the appended elements (i64). If they are distinct and in canonical order, it is their set. */
 export function finishNode(builder: NodeBuilder, f: FunctionContext): void {
-  const words = f.local("i32");
   pushSize(builder, f);
-  f.code.i32(2).op("i32.shr_u").set(words);
-  finish(builder, words, f);
+  f.code.i32(2).op("i32.shr_u");
+  finish(builder, f);
 }
 
 /** Pushes the appended elements in canonical order (i64). A set loses its duplicates. */
 export function finishSorted(builder: NodeBuilder, kind: "set" | "mailbox", f: FunctionContext): void {
   sortElements(builder, kind, f);
   f.code.i32(elementWords(builder.of)).op("i32.mul");
-  finish(builder, f.pop("i32"), f);
+  finish(builder, f);
 }
 
 /** Sorts the appended elements in place, and pushes their number. */
@@ -139,8 +133,10 @@ export function sortElements(builder: NodeBuilder, kind: "set" | "mailbox", f: F
   f.code.call(defineSort(kind, builder.of, f.context));
 }
 
-function finish(builder: NodeBuilder, words: Local, f: FunctionContext): void {
+/** Pops the number of words of the node. */
+function finish(builder: NodeBuilder, f: FunctionContext): void {
   const { code, context } = f;
+  const words = f.pop("i32");
   pushAddress(builder, f);
   code.get(words).call(defineIntern(context)).op("i64.extend_i32_u");
   discard(builder, f);

@@ -259,9 +259,8 @@ function shiftUp(place: Place, f: FunctionContext): void {
 
 function copyFromStack(place: Place, f: FunctionContext): void {
   const { code } = f;
-  const from = f.local("i32");
+  const from = f.pop("i32");
   const words = wordsOf(place.type);
-  code.set(from);
   if (words > MAX_COPIED_WORDS) {
     pushAddress(place, f);
     code
@@ -299,11 +298,7 @@ function pushBase(place: Place, { code }: FunctionContext): void {
 /** Allocates a place for a new value, all bits 0: a local, or memory if it is wide. */
 export function newPlace(type: Type, f: FunctionContext): Place {
   const { code } = f;
-  if (!isWide(type)) {
-    const image = f.local("i64");
-    code.i64(0).set(image);
-    return inLocal(type, image);
-  }
+  if (!isWide(type)) return inLocal(type, f.zeroed("i64"));
   const bytes = wordsOf(type) * 4;
   const at = (f.stackFrame ?? f.context).allocate(bytes);
   const place = inMemory(type, f.stackFrame?.base, at);

@@ -48,8 +48,7 @@ export function emptySet(type: Type, f: FunctionContext): SetBuilder {
     f.code.get(nodeBuilder.base).i32(FIRST_SORT_BYTES).op("i32.add").set(sortLimit);
     return { of, mask: undefined, nodeBuilder, sortLimit };
   }
-  const mask = f.local("i64");
-  f.code.i64(0).set(mask);
+  const mask = f.zeroed("i64");
   return { of, mask, nodeBuilder: undefined, sortLimit: undefined };
 }
 
@@ -76,9 +75,8 @@ export function limitSize(builder: SetBuilder, span: Span, f: FunctionContext): 
   const bytes = elementWords(of) * 4;
   code.i32(top).memory("i32.load").get(sortLimit).op("i32.ge_u");
   code.if("none", () => {
-    const count = f.local("i32");
     sortElements(nodeBuilder, "set", f);
-    code.set(count);
+    const count = f.pop("i32");
     code.get(count).i32(MAX_SET_SIZE).op("i32.gt_u");
     f.failIf(span);
     code.get(nodeBuilder.base).get(count).i32(bytes).op("i32.mul", "i32.add").set(count);

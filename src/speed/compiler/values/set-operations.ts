@@ -129,10 +129,8 @@ interface Cursor {
 }
 
 function createCursor(node: Local, of: Type, f: FunctionContext): Cursor {
-  const [at, count] = f.locals("i32", "i32");
   pushLength(node, of, f);
-  f.code.set(count);
-  return { at, count };
+  return { at: f.local("i32"), count: f.pop("i32") };
 }
 
 /** `find(node, value)` returns whether the set contains the value. The value is passed as in `operandType`. */
@@ -144,9 +142,8 @@ export function defineFind(of: Type, context: ModuleContext): DefinedFunction {
     bisect(node, of, f, (middle) => {
       const element = elementIn(node, of, middle, f);
       if (isOrdered(of)) {
-        const image = f.local("i64");
         pushOperand(element, f);
-        code.set(image);
+        const image = f.pop("i64");
         code.get(image).get(value).op("i64.gt_u").get(image).get(value).op("i64.lt_u", "i32.sub").set(order);
       } else {
         comparePlaces(element, wanted, f);
