@@ -103,14 +103,12 @@ function writeMap(
 ): DefinedFunction {
   const { defined, code, f } = context.beginFunction(["i32"], ["i32"]);
   f.frame = from;
-  code.block("none", (fault) => {
-    f.catching(fault, () => {
-      for (const slot of refined.parts.keys()) writeVariable(refined, slot, frame, abstract, f);
-    });
-    code.i32(mapped).get(present(code.parameters[0])).call(pack).memory("i32.store");
-    code.i32(1).op("return");
+  f.returnUnlessFailing(() => {
+    for (const slot of refined.parts.keys()) writeVariable(refined, slot, frame, abstract, f);
+    code.i32(mapped).get(code.parameters[0]).call(pack).memory("i32.store");
+    code.i32(1);
   });
-  if (context.heap.functions !== undefined) discardAll(f);
+  discardAll(f);
   code.get(f.faultLocation).i32(FAULT).op("i32.add");
   return defined;
 }

@@ -133,11 +133,8 @@ export function writeTruth(
   f.frame = frame;
   f.next = next;
   for (const { binding, value } of names) f.bindConstant(binding, withBoundsFor(value, binding.type), value);
-  code.block("none", (fault) => {
-    f.catching(fault, () => withSpan(predicate.span, () => evaluate(predicate, f)));
-    code.op("return");
-  });
-  if (context.heap.functions !== undefined) discardAll(f);
+  f.returnUnlessFailing(() => withSpan(predicate.span, () => evaluate(predicate, f)));
+  discardAll(f);
   code.get(f.faultLocation).i32(FAULT).op("i32.add");
   return defined;
 }

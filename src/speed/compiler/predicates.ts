@@ -146,13 +146,13 @@ function writeView(parts: readonly ExprPart[], frame: number, context: ModuleCon
 
 /** Emits code that stores a value, or sets `failed` if its evaluation fails. */
 function writeOrMark(f: FunctionContext, write: () => void, failed: Place): void {
-  const { code, context } = f;
+  const { code } = f;
   code.block("none", (done) => {
     code.block("none", (fault) => {
       f.catching(fault, write);
       code.br(done);
     });
-    if (context.heap.functions !== undefined) discardAll(f);
+    discardAll(f);
     code.i32(1);
     fill(failed, f);
   });

@@ -70,12 +70,10 @@ export function compileExpression(
     return cell;
   });
   let result = cellOf(BOOL);
-  code.block("none", (fault) => {
-    f.catching(fault, () => {
-      result = cellOf(evaluate(expr, f));
-      fill(inMemory(result.type, undefined, result.address), f);
-    });
-    code.i32(1).op("return");
+  f.returnUnlessFailing(() => {
+    result = cellOf(evaluate(expr, f));
+    fill(inMemory(result.type, undefined, result.address), f);
+    code.i32(1);
   });
   discardAll(f);
   code.i32(0);

@@ -194,6 +194,14 @@ export class FunctionContext {
     this.#onFault = outer;
   }
 
+  /** Writes the body, and returns from the function. After an error in the body, the code that follows runs. */
+  returnUnlessFailing(body: () => void): void {
+    this.code.block("none", (fault) => {
+      this.catching(fault, body);
+      this.code.op("return");
+    });
+  }
+
   /** Ends the branch with an error at the span. */
   fail(span: Span): void {
     this.code.i32(this.context.errorLocation(span));

@@ -55,10 +55,7 @@ function outline(expr: ExprNode<"call">, types: readonly Type[], f: FunctionCont
   parameters.forEach((parameter, at) => {
     inner.bind(parameter, present(types[at]), present(code.parameters[at]));
   });
-  code.block("none", (fault) => {
-    inner.catching(fault, () => memoizeCall(definition, type, inner, () => evaluateAs(body, type, inner)));
-    code.op("return");
-  });
+  inner.returnUnlessFailing(() => memoizeCall(definition, type, inner, () => evaluateAs(body, type, inner)));
   inner.returnError();
   code[stackType(type)](0);
   return { defined, type, mayFail: inner.mayFail };
@@ -104,10 +101,10 @@ function writeOnceFunction(
   const type = inner.typing.of(expr);
   const [state, value] = [context.module.global("i32"), context.module.global(stackType(type))];
   code.getGlobal(state).returnIf();
-  code.block("none", (fault) => {
-    inner.catching(fault, () => evaluateInline(expr, inner));
+  inner.returnUnlessFailing(() => {
+    evaluateInline(expr, inner);
     keepNodes(inner);
-    code.setGlobal(value).i32(EVALUATED).setGlobal(state).op("return");
+    code.setGlobal(value).i32(EVALUATED).setGlobal(state);
   });
   code.get(inner.faultLocation).i32(ERROR).op("i32.add").setGlobal(state);
   return { type, evaluate: defined, value, state, mayFail: inner.mayFail };

@@ -66,14 +66,12 @@ function defineRecursive(call: ExprNode<"recursiveCall">, cycle: Cycle, f: Funct
   });
   context.callStack.writeFunction(code, Math.min(...cycle.members), call.span, (frame) => {
     inner.stackFrame = frame;
-    code.block("none", (fault) => {
-      inner.catching(fault, () => evaluateAs(body, result, inner));
+    inner.returnUnlessFailing(() => {
+      evaluateAs(body, result, inner);
       const address = code.parameters[types.length];
-      if (address !== undefined) {
-        write(inMemory(result, address, 0), inner);
-        code.get(address);
-      }
-      code.op("return");
+      if (address === undefined) return;
+      write(inMemory(result, address, 0), inner);
+      code.get(address);
     });
     inner.returnError();
     code[stackType(result)](0);

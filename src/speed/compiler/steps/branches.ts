@@ -89,7 +89,7 @@ function writeCatching(f: FunctionContext, branch: Omit<Branch, "next">, body: (
       code.i32(1).op("return");
       return;
     }
-    if (context.heap.functions !== undefined) discardAll(f);
+    discardAll(f);
     code.i32(branch.transition).get(f.faultLocation).call(context.host.fault);
     keepNodes(f);
     stopIf(f);

@@ -123,7 +123,7 @@ export function testOrdinaryBranch(f: FunctionContext): void {
   });
   // `expand` reports the errors.
   code.i32(context.calleeError).i32(0).memory("i32.store");
-  if (context.heap.functions !== undefined) discardAll(f);
+  discardAll(f);
   code.get(isFound);
 }
 

@@ -47,10 +47,7 @@ function writeCondition(condition: Expr, process: Process, context: ModuleContex
   const { defined, code, f } = context.beginFunction(keys === undefined ? [] : [stackType(keys)], ["i32"]);
   f.frame = context.frames.at(0);
   if (keys !== undefined) f.bind(present(process.parameter), keys, present(code.parameters[0]));
-  code.block("none", (fault) => {
-    f.catching(fault, () => evaluate(condition, f));
-    code.op("return");
-  });
+  f.returnUnlessFailing(() => evaluate(condition, f));
   code.i32(0);
   return defined;
 }

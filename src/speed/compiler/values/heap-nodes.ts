@@ -146,8 +146,9 @@ export function discard({ base }: NodeBuilder, f: FunctionContext): void {
   f.code.i32(f.context.heap.top).get(base).memory("i32.store");
 }
 
+/** Empties the buffer after an error. A module without interned values has none. */
 export function discardAll(f: FunctionContext): void {
-  f.code.i32(f.context.heap.top).i32(0).memory("i32.store");
+  if (f.context.heap.functions !== undefined) f.code.i32(f.context.heap.top).i32(0).memory("i32.store");
 }
 
 function pushAddress({ base }: NodeBuilder, f: FunctionContext): void {
