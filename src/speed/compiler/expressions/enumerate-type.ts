@@ -18,6 +18,7 @@ import {
   popNode,
   pushLength,
   pushSlot,
+  readNode,
   toSlot,
 } from "../values/heap-nodes.js";
 import {
@@ -213,8 +214,7 @@ function advanceNode(place: Place, type: TypeOf<"seq">, f: FunctionContext): voi
   const { code } = f;
   const { of } = type;
   const [at, length, hasWrapped] = f.locals("i32", "i32", "i32");
-  read(place, f);
-  const from = popNode(f);
+  const from = readNode(place, f);
   pushLength(from, of, f);
   code.tee(length).set(at);
   const copy = beginNode(of, f);

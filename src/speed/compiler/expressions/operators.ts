@@ -1,7 +1,7 @@
 import type { Span } from "../../../core/base/source.js";
 import { ALL_INTS } from "../../../core/contracts/types.js";
 import { type BitOperator, isBitOperator, MAX_SHIFT } from "../../../core/model/bits.js";
-import type { ExprNode, Type } from "../../../core/model/ir.js";
+import type { Expr, ExprNode, Type } from "../../../core/model/ir.js";
 import { BOOL, boundsOf, isSubtype, join, range } from "../../../core/model/values/bounded-types.js";
 import { arithmeticBounds } from "../../../core/model/values/infer-bounds.js";
 import type { Local } from "../../wasm/function-builder.js";
@@ -9,7 +9,7 @@ import { type FunctionContext, stackType } from "../context/function-context.js"
 import { isOrdered, isWide, wordsOf } from "../layout/value-encoding.js";
 import { comparePlaces, pushOperand } from "../values/compare.js";
 import { checkRange, convert } from "../values/convert.js";
-import { popToPlace } from "../values/places.js";
+import { type Place, popToPlace } from "../values/places.js";
 import { mayHaveNone, testNone } from "./builtins.js";
 import { evaluate, evaluateToLocal, evaluateToLocalAs } from "./expressions.js";
 
@@ -121,7 +121,7 @@ export function evaluateComparison(expr: ExprNode<"compare">, f: FunctionContext
     code.op(`i64.${comparison}_s`);
     return BOOL;
   }
-  const [left, right] = [expr.left, expr.right].map((each) => {
+  const placeOfOperand = (each: Expr): Place => {
     const from = evaluate(each, f);
     if (mayHaveNone(from)) {
       const value = f.popToLocal(from);
@@ -131,8 +131,8 @@ export function evaluateComparison(expr: ExprNode<"compare">, f: FunctionContext
     }
     convert(from, type, f);
     return popToPlace(type, f);
-  });
-  if (left === undefined || right === undefined) throw new Error("internal error: a comparison of one value");
+  };
+  const [left, right] = [placeOfOperand(expr.left), placeOfOperand(expr.right)];
   if (isOrdered(type)) {
     for (const place of [left, right]) pushOperand(place, f);
     code.op(`i64.${comparison}_u`);

@@ -19,7 +19,7 @@ import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { isInterned, partsOf } from "../layout/value-encoding.js";
 import { comparePlaces } from "../values/compare.js";
-import { popNode, pushLength } from "../values/heap-nodes.js";
+import { pushLength, readNode } from "../values/heap-nodes.js";
 import { element, ifPresent, inMemory, itemIn, type Place, part, read, readHead, write } from "../values/places.js";
 import { toRank } from "../values/rank.js";
 import { writeLabelling } from "./labelling.js";
@@ -356,8 +356,7 @@ function pushSketch(place: Place, declared: Type, f: FunctionContext): void {
     return;
   }
   if (isInterned(type) && type.kind !== "function") {
-    read(place, f);
-    pushLength(popNode(f), elementsOf(type), f);
+    pushLength(readNode(place, f), elementsOf(type), f);
     limitTo(MAX_SKETCHED_LENGTH, f);
     return;
   }

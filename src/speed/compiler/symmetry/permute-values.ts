@@ -28,7 +28,7 @@ import {
   finishSorted,
   forEachElement,
   type NodeBuilder,
-  popNode,
+  readNode,
 } from "../values/heap-nodes.js";
 import {
   element,
@@ -140,26 +140,19 @@ export class ValuePermuter {
       read(place, f);
       return;
     }
-    switch (type.kind) {
-      case "symmetric":
-        read(place, f);
-        code.op("i32.wrap_i64").i32(2).op("i32.shl").memory("i64.load32_u", this.permutationOf(type.name));
-        return;
-      case "set":
-        this.#permuteSet(place, type, f);
-        return;
-      case "function":
-        if (!isInterned(type)) break;
-        finishSorted(this.#permuteElements(place, nodeElementOf(type), f), "set", f);
-        return;
-      case "seq":
-        if (!isInterned(type)) break;
-        finishNode(this.#permuteElements(place, type.of, f), f);
-        return;
+    if (isInterned(type)) {
+      const builder = this.#permuteElements(place, f);
+      if (type.kind === "seq") finishNode(builder, f);
+      else finishSorted(builder, "set", f);
+    } else if (type.kind === "symmetric") {
+      read(place, f);
+      code.op("i32.wrap_i64").i32(2).op("i32.shl").memory("i64.load32_u", this.permutationOf(type.name));
+    } else if (type.kind === "set") this.#permuteMask(place, type, f);
+    else {
+      const target = newPlace(type, f);
+      this.#fill(place, target, f);
+      pushBuilt(target, f);
     }
-    const target = newPlace(type, f);
-    this.#fill(place, target, f);
-    pushBuilt(target, f);
   }
 
   /** Writes the permuted value to a place whose bits are all 0. */
@@ -167,8 +160,8 @@ export class ValuePermuter {
     const { code } = f;
     const { type } = source;
     const fillPart = (each: Part): void => this.#fill(part(source, each), part(target, each), f);
-    if (!this.hasMembers(type)) {
-      read(source, f);
+    if (!this.hasMembers(type) || isInterned(type) || type.kind === "symmetric" || type.kind === "set") {
+      this.permuteValue(source, f);
       fill(target, f);
       return;
     }
@@ -193,11 +186,9 @@ export class ValuePermuter {
         return;
       }
       case "function":
-        if (isInterned(type)) break;
         this.#permuteFunction(source, target, f, (from, to) => this.#fill(from, to, f));
         return;
       case "seq": {
-        if (isInterned(type)) break;
         const length = f.local("i32");
         copyLength(source, target, length, f);
         if (type.max !== 0)
@@ -205,9 +196,8 @@ export class ValuePermuter {
         return;
       }
       default:
+        throw new Error(`internal error: members in a ${type.kind}`);
     }
-    this.permuteValue(source, f);
-    fill(target, f);
   }
 
   /** Moves each value of a function to its permuted key. */
@@ -230,12 +220,8 @@ export class ValuePermuter {
     );
   }
 
-  #permuteSet(place: Place, type: TypeOf<"set">, f: FunctionContext): void {
+  #permuteMask(place: Place, type: TypeOf<"set">, f: FunctionContext): void {
     const { code } = f;
-    if (isInterned(type)) {
-      finishSorted(this.#permuteElements(place, type.of, f), "set", f);
-      return;
-    }
     const table = this.#tableOf(type.of);
     const [rest, mask] = f.locals("i64", "i64");
     read(place, f);
@@ -249,9 +235,9 @@ export class ValuePermuter {
   }
 
   /** Returns an unfinished node with the permuted elements of a node. */
-  #permuteElements(place: Place, of: Type, f: FunctionContext): NodeBuilder {
-    read(place, f);
-    const node = popNode(f);
+  #permuteElements(place: Place, f: FunctionContext): NodeBuilder {
+    const of = nodeElementOf(place.type);
+    const node = readNode(place, f);
     const builder = beginNode(of, f);
     forEachElement(node, of, f, (each) => {
       this.permuteValue(each, f);
@@ -264,7 +250,7 @@ export class ValuePermuter {
   #permuteMailbox(place: Place, type: TypeOf<"seq">, f: FunctionContext): void {
     const { code, context } = f;
     if (isInterned(type)) {
-      finishSorted(this.#permuteElements(place, type.of, f), "mailbox", f);
+      finishSorted(this.#permuteElements(place, f), "mailbox", f);
       return;
     }
     // The images of messages in a flat mailbox are in canonical order. The messages are sorted in a separate buffer.

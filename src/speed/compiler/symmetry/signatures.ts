@@ -15,7 +15,7 @@ import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { keysOf } from "../layout/state-layout.js";
 import { isInterned, isWide } from "../layout/value-encoding.js";
-import { elementIn, popNode, pushLength } from "../values/heap-nodes.js";
+import { elementIn, pushLength, readNode } from "../values/heap-nodes.js";
 import {
   element,
   ifPresent,
@@ -243,8 +243,7 @@ class Signer {
   #forEachElement(place: Place, type: TypeOf<"set" | "seq">, body: (element: Place, at: Local) => void): void {
     const { f } = this;
     if (isInterned(type)) {
-      read(place, f);
-      const node = popNode(f);
+      const node = readNode(place, f);
       pushLength(node, type.of, f);
       f.forEachIndex(f.pop("i32"), (at) => body(elementIn(node, type.of, at, f), at));
     } else if (type.kind === "set") f.forEachBit(readToLocal(place, f), (at) => body(this.#valueAt(type.of, at), at));

@@ -15,7 +15,7 @@ import {
   rowOf,
   widthOf,
 } from "../layout/value-encoding.js";
-import { elementIn, popNode, pushLength } from "./heap-nodes.js";
+import { elementIn, pushLength, readNode } from "./heap-nodes.js";
 import {
   element,
   forEachField,
@@ -169,19 +169,11 @@ function compareInterned(left: Place, right: Place, f: FunctionContext): void {
   const { code } = f;
   const define = left.type.kind === "function" ? defineCompareEntries : defineCompareNodes;
   const order = f.local("i32");
-  const [one, other] = [left, right].map((place) => {
-    read(place, f);
-    return popNode(f);
-  });
-  if (one === undefined || other === undefined) return;
+  const [one, other] = [readNode(left, f), readNode(right, f)];
   code.get(one).get(other).op("i32.ne");
   code.if("none", () => {
-    code
-      .get(one)
-      .get(other)
-      .call(define(nodeElementOf(left.type), f.context))
-      .tee(order);
-    code.returnIf(order);
+    const compare = define(nodeElementOf(left.type), f.context);
+    code.get(one).get(other).call(compare).tee(order).returnIf(order);
   });
 }
 

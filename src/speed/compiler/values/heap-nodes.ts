@@ -6,7 +6,7 @@ import type { FunctionContext } from "../context/function-context.js";
 import { BUFFER_BYTES, type ModuleContext } from "../context/module-context.js";
 import { elementWords, isWide, widthOf } from "../layout/value-encoding.js";
 import { defineIntern, pushWordAddress, reportFull } from "./intern.js";
-import { inMemory, type Place, toImage } from "./places.js";
+import { inMemory, type Place, read, toImage } from "./places.js";
 import { defineSort } from "./sort.js";
 
 /*
@@ -18,6 +18,12 @@ import { defineSort } from "./sort.js";
 export function popNode(f: FunctionContext): Local {
   f.code.op("i32.wrap_i64").i32(2).op("i32.shl");
   return f.pop("i32");
+}
+
+/** Returns the address of the node of the interned value in a place. */
+export function readNode(place: Place, f: FunctionContext): Local {
+  read(place, f);
+  return popNode(f);
 }
 
 export function pushLength(node: Local, of: Type, f: FunctionContext): void {

@@ -7,9 +7,9 @@ import type { DefinedFunction } from "../../wasm/module-builder.js";
 import type { FunctionContext } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
 import { elementWords, isInterned } from "../layout/value-encoding.js";
-import { defineSplice, elementIn, popNode, pushLength, toSlot } from "./heap-nodes.js";
+import { defineSplice, elementIn, pushLength, readNode, toSlot } from "./heap-nodes.js";
 import { memoize } from "./memoize.js";
-import { element, type Place, read, readHead } from "./places.js";
+import { element, type Place, readHead } from "./places.js";
 import { defineChange } from "./set-operations.js";
 
 /** Access to a sequence, interned or not. */
@@ -37,8 +37,7 @@ export function viewOf(place: Place, f: FunctionContext): SequenceView {
     f.code.op("i32.wrap_i64").set(length);
     return { type, place, node: undefined, length, element: (index) => element(place, index, f) };
   }
-  read(place, f);
-  const node = popNode(f);
+  const node = readNode(place, f);
   pushLength(node, type.of, f);
   f.code.set(length);
   return { type, place, node, length, element: (index) => elementIn(node, type.of, index, f) };

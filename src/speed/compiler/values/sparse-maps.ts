@@ -12,7 +12,7 @@ import {
   elementIn,
   forEachElement,
   type NodeBuilder,
-  popNode,
+  readNode,
   toSlot,
 } from "./heap-nodes.js";
 import {
@@ -50,8 +50,7 @@ export interface Entry {
 export function findEntry(map: Place, key: Place, f: FunctionContext): Entry {
   const { code } = f;
   const [index, isHeld] = f.locals("i32", "i32");
-  read(map, f);
-  const node = popNode(f);
+  const node = readNode(map, f);
   code.get(node);
   pushOperand(key, f);
   code.call(defineFindKey(map.type, f.context)).tee(index).i32(1).op("i32.and").set(isHeld);
@@ -99,8 +98,7 @@ export function appendEntry(builder: NodeBuilder, key: Place, value: Place, f: F
 
 /** Writes a loop over the entries, in the order of their keys. The places are read-only. */
 export function forEachEntry(map: Place, f: FunctionContext, body: (key: Place, value: Place) => void): void {
-  read(map, f);
-  forEachElement(popNode(f), nodeElementOf(map.type), f, (pair) => body(itemIn(pair, 0), itemIn(pair, 1)));
+  forEachElement(readNode(map, f), nodeElementOf(map.type), f, (pair) => body(itemIn(pair, 0), itemIn(pair, 1)));
 }
 
 function pushPair(of: Type, key: Place, value: Place, f: FunctionContext): void {
