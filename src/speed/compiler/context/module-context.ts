@@ -1,7 +1,7 @@
 import { present } from "../../../core/base/present.js";
 import { isForced } from "../../../core/base/shortcuts.js";
 import type { Span } from "../../../core/base/source.js";
-import type { Expr, ExprNode, Model, Type } from "../../../core/model/ir.js";
+import type { Expr, ExprNode, Model, Process, Stepper, Type } from "../../../core/model/ir.js";
 import type { Program } from "../../../core/model/program/program.js";
 import { withBounds } from "../../../core/model/values/bounded-types.js";
 import type { Cycle } from "../../../core/model/values/recursive-bounds.js";
@@ -132,6 +132,12 @@ export class ModuleContext {
 
   slot(index: number): Slot {
     return present(this.#slots[index]);
+  }
+
+  /** Returns the type of a process's members. Undefined for a single process. */
+  memberType({ pc }: Process): Type | undefined {
+    const { type } = this.slot(pc);
+    return type.kind === "function" ? type.key : undefined;
   }
 
   /** Runs the work, or queues it if other work is running. So functions that lead to one another need little stack. */
@@ -297,11 +303,11 @@ class Heap {
   }
 }
 
-/** Counts the transitions: one for each action, for each lossy channel, and for each label of a process. */
 export function countTransitions(model: Model): number {
-  return model.steppers.reduce(
-    (sum, stepper) =>
-      sum + (stepper.kind === "process" ? present(model.processes[stepper.process]).labels.length - 1 : 1),
-    0,
-  );
+  return model.steppers.reduce((sum, stepper) => sum + transitionsOf(stepper, model), 0);
+}
+
+/** Counts the transitions: one for an action, one for a lossy channel, and one for each label of a process. */
+export function transitionsOf(stepper: Stepper, { processes }: Model): number {
+  return stepper.kind === "process" ? present(processes[stepper.process]).labels.length - 1 : 1;
 }

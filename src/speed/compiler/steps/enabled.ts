@@ -9,7 +9,14 @@ import { ifWanted } from "../expressions/iterate-sets.js";
 import { pushConstant } from "../values/constants.js";
 import { discardAll } from "../values/heap-nodes.js";
 import { defineDiffers } from "./branches.js";
-import { callCurrentLabel, type StepContext, writeAction, writeLabels, writeLosses } from "./successors.js";
+import {
+  callCurrentLabel,
+  createContext,
+  type StepContext,
+  writeAction,
+  writeLabels,
+  writeLosses,
+} from "./successors.js";
 
 /*
  * Evaluates `enabled A(e, _)` with functions that execute the branches of the step and return 1 at the end of the first
@@ -129,23 +136,22 @@ export function testOrdinaryBranch(f: FunctionContext): void {
 
 /** Returns a function that tries the process's members, or only the wanted one. */
 function probeProcess(index: number, stepContext: StepContext, wanted: Type | undefined): DefinedFunction {
-  const { context, frames } = stepContext;
+  const { context } = stepContext;
   const steps = writeLabels(index, 0, stepContext, undefined);
-  const { type: pcType } = context.slot(present(context.model.processes[index]).pc);
+  const keys = context.memberType(present(context.model.processes[index]));
   const defined = context.function(wanted === undefined ? [] : [stackType(wanted)], ["i32"]);
   const { code } = defined;
-  const f = new FunctionContext(context, code, undefined, frames);
-  f.frame = frames.at(0);
+  const f = createContext(stepContext, defined);
   const [given] = code.parameters;
   const callMember = (member: Parameters<typeof callCurrentLabel>[0]): void =>
     callCurrentLabel(member, index, steps, member !== undefined, f, () => code.i32(1).op("return"));
   for (const member of present(context.program.members[index])) {
-    if (member === undefined || pcType.kind !== "function" || wanted === undefined || given === undefined) {
+    if (member === undefined || keys === undefined || wanted === undefined || given === undefined) {
       callMember(member);
       continue;
     }
-    pushConstant(member, pcType.key, f);
-    const one = { type: pcType.key, local: f.popToLocal(pcType.key) };
+    pushConstant(member, keys, f);
+    const one = { type: keys, local: f.popToLocal(keys) };
     ifWanted({ type: wanted, local: given }, one, f, () => callMember(member));
   }
   code.i32(0);

@@ -1,5 +1,5 @@
 import { present } from "../../../core/base/present.js";
-import type { Expr, Process, Type } from "../../../core/model/ir.js";
+import type { Expr, Process } from "../../../core/model/ir.js";
 import type { DefinedFunction } from "../../wasm/module-builder.js";
 import { type FunctionContext, stackType } from "../context/function-context.js";
 import type { ModuleContext } from "../context/module-context.js";
@@ -28,7 +28,7 @@ function writeAloneTests(context: ModuleContext): readonly (AloneTest | undefine
     const process = present(context.model.processes[stepper.process]);
     const members = present(context.program.members[stepper.process]);
     if (process.runsAlone === undefined) return members.map(() => undefined);
-    const keys = keysOf(process, context);
+    const keys = context.memberType(process);
     const test = writeCondition(process.runsAlone, process, context);
     return members.map((member) => (f) => {
       if (keys !== undefined && member !== undefined) pushConstant(member, keys, f);
@@ -37,13 +37,8 @@ function writeAloneTests(context: ModuleContext): readonly (AloneTest | undefine
   });
 }
 
-function keysOf({ pc }: Process, context: ModuleContext): Type | undefined {
-  const { type } = context.slot(pc);
-  return type.kind === "function" ? type.key : undefined;
-}
-
 function writeCondition(condition: Expr, process: Process, context: ModuleContext): DefinedFunction {
-  const keys = keysOf(process, context);
+  const keys = context.memberType(process);
   const { defined, code, f } = context.beginFunction(keys === undefined ? [] : [stackType(keys)], ["i32"]);
   f.frame = context.frames.at(0);
   if (keys !== undefined) f.bind(present(process.parameter), keys, present(code.parameters[0]));

@@ -8,10 +8,10 @@ import { sizeOf } from "../../../core/model/values/domain.js";
 import type { Value } from "../../../core/model/values/value.js";
 import { hasStatement } from "../../../core/model/visit.js";
 import type { EmittedFunctions } from "../../abi/abi.js";
-import type { Callee, Label, Local } from "../../wasm/function-builder.js";
+import type { Label, Local } from "../../wasm/function-builder.js";
 import type { DefinedFunction } from "../../wasm/module-builder.js";
 import { FunctionContext, stackType } from "../context/function-context.js";
-import { countTransitions, type Frames, type ModuleContext } from "../context/module-context.js";
+import { countTransitions, type Frames, type ModuleContext, transitionsOf } from "../context/module-context.js";
 import { memberPlace } from "../expressions/access.js";
 import type { Choice } from "../expressions/iterate-sets.js";
 import { pushConstant } from "../values/constants.js";
@@ -29,24 +29,13 @@ import { type SleepSetEntry, type SleepSetPlan, SleepSets } from "./sleep-sets.j
 import { chooseBranches, writeStatements } from "./statements.js";
 
 /** What the functions that execute branches share. */
-export interface StepContext {
+export interface StepContext
+  extends Pick<Branch, "arms" | "checkStep" | "isStrict" | "mayDraw" | "testUnwanted" | "part" | "actors"> {
   readonly context: ModuleContext;
   readonly frames: Frames;
   /** Address of a counter for each transition. Undefined for `enabled`, which emits nothing. */
   readonly tried: number | undefined;
-  /** See `Branch.arms`. */
-  readonly arms?: number | undefined;
-  /** See `Branch.checkStep`. */
-  readonly checkStep?: Callee | undefined;
-  /** True if an error ends `enabled`, which then fails with it. */
-  readonly isStrict?: boolean | undefined;
   readonly omitsCrashes?: boolean;
-  /** See `Branch.mayDraw`. */
-  readonly mayDraw?: boolean;
-  readonly testUnwanted?: Branch["testUnwanted"];
-  readonly part?: Branch["part"];
-  /** Defined if the actor of each branch is needed. */
-  readonly actors?: Actors | undefined;
   /** Defined if sleep sets are possible. The search decides whether to use them. */
   readonly sleepSets?: SleepSetPlan | undefined;
 }
@@ -87,30 +76,17 @@ export function expandByPart(
 /** Returns the code of each member, by stepper. */
 function writeMembers(stepContext: StepContext): MemberCode[][] {
   const { model } = stepContext.context;
-  const steppers: MemberCode[][] = [];
-  let transition = 0;
-  for (const [index, stepper] of model.steppers.entries()) {
-    switch (stepper.kind) {
-      case "action":
-        steppers.push([callStepper(writeAction(stepper.action, transition, stepContext, []), index, transition)]);
-        transition += 1;
-        break;
-      case "process":
-        steppers.push(membersOfProcess(index, stepper.process, transition, stepContext));
-        transition += present(model.processes[stepper.process]).labels.length - 1;
-        break;
-      case "lose":
-        steppers.push([
-          callStepper(
-            writeLosses(present(model.channels[stepper.channel]), transition, stepContext),
-            index,
-            transition,
-          ),
-        ]);
-        transition += 1;
-    }
-  }
-  return steppers;
+  let next = 0;
+  return model.steppers.map((stepper, index) => {
+    const transition = next;
+    next += transitionsOf(stepper, model);
+    if (stepper.kind === "process") return membersOfProcess(index, stepper.process, transition, stepContext);
+    const defined =
+      stepper.kind === "action"
+        ? writeAction(stepper.action, transition, stepContext, [])
+        : writeLosses(present(model.channels[stepper.channel]), transition, stepContext);
+    return [callStepper(defined, index, transition)];
+  });
 }
 
 function writeExpand(steppers: readonly MemberCode[], context: ModuleContext, plan?: SleepSetPlan): DefinedFunction {
@@ -165,7 +141,7 @@ function measure(
 }
 
 /** Returns the context of a function that works on the state in the first frame. */
-function createContext({ context, frames }: StepContext, defined: DefinedFunction): FunctionContext {
+export function createContext({ context, frames }: StepContext, defined: DefinedFunction): FunctionContext {
   const f = new FunctionContext(context, defined.code, undefined, frames);
   f.frame = frames.at(0);
   return f;
@@ -179,22 +155,18 @@ function countTried(transition: number, { tried }: StepContext, f: FunctionConte
 
 function branchOf(
   transition: number,
-  { context: { model }, tried, isStrict, mayDraw, checkStep, testUnwanted, part, arms, actors }: StepContext,
+  stepContext: StepContext,
   running: Process | undefined,
   body: Block = [],
 ): Omit<Branch, "next"> {
+  const { context, tried, arms } = stepContext;
+  const { model } = context;
   return {
+    ...stepContext,
     transition: tried === undefined ? undefined : transition,
     running,
-    isStrict,
-    mayDraw,
-    checkStep,
-    testUnwanted,
-    part,
-    arms,
     fullMailboxes: arms,
     stuttered: arms !== undefined && fairChoicesOf(model).has(body) ? arms + 4 * stutterWordOf(model) : undefined,
-    actors,
   };
 }
 
@@ -293,10 +265,9 @@ export function callCurrentLabel(
   entry?: SleepSetEntry | undefined,
 ): void {
   const { code, context } = f;
-  const { pc } = present(context.model.processes[index]);
-  const { type } = context.slot(pc);
-  const keys = type.kind === "function" ? type.key : undefined;
-  const place = memberPlace(pc, member, f);
+  const process = present(context.model.processes[index]);
+  const keys = context.memberType(process);
+  const place = memberPlace(process.pc, member, f);
   const label = (): void => {
     read(place, f);
     code.op("i32.wrap_i64");
@@ -350,8 +321,7 @@ function writeLabel(
   const { context } = stepContext;
   const process = present(context.model.processes[index]);
   const { parameter } = process;
-  const { type } = context.slot(process.pc);
-  const keys = type.kind === "function" ? type.key : undefined;
+  const keys = context.memberType(process);
   const defined = context.function(keys === undefined || member !== undefined ? [] : [stackType(keys)], ["i32"]);
   const f = createContext(stepContext, defined);
   if (parameter !== undefined && keys !== undefined) {
