@@ -38,24 +38,7 @@ const RECORDS_BYTES = 1 << 14;
 /** The states of a partition are no neighbours, so a larger cache finds little more than repeats of one state. */
 const FRONT_BYTES = 1 << 12;
 
-export interface ExpanderPlan {
-  readonly words: number;
-  readonly words64: number;
-  /** The words of a key, which the states of a batch leave unset. */
-  readonly keyWords64: number;
-  /** Bytes of a state, and the most states of a batch. */
-  readonly state: number;
-  readonly batch: number;
-  /** Addresses: of the batch, of the records of successors and their end, and of the front cache. */
-  readonly states: number;
-  readonly records: number;
-  readonly recordsEnd: number;
-  readonly front: number;
-  readonly frontBits: number;
-  /** Addresses of a byte for each transition, after one for the initial states. */
-  readonly isTaken: number;
-  readonly isChanged: number;
-}
+export type ExpanderPlan = Readonly<ReturnType<typeof planOf>>;
 
 export interface ExpanderCode extends Loadable {
   readonly plan: ExpanderPlan;
@@ -66,7 +49,7 @@ export interface ExpanderCode extends Loadable {
   >;
 }
 
-function planOf({ words, keyWords64 = 0, transitions }: CompiledModel): ExpanderPlan {
+function planOf({ words, keyWords64 = 0, transitions }: CompiledModel) {
   const words64 = Math.max(1, Math.ceil(words / 2));
   const state = 8 * words64;
   const batch = Math.ceil(BATCH_BYTES / Math.max(state, 16));
@@ -76,20 +59,24 @@ function planOf({ words, keyWords64 = 0, transitions }: CompiledModel): Expander
   const recordsEnd = records + Math.ceil(RECORDS_BYTES / (state + 8)) * (state + 8);
   const front = addressAfter(recordsEnd);
   const isTaken = front + 2 ** frontBits * (state + 8);
-  const isChanged = isTaken + transitions + 1;
+
   return {
     words,
     words64,
+    /** The words of a key, which the states of a batch leave unset. */
     keyWords64,
+    /** Bytes of a state, and the most states of a batch. */
     state,
     batch,
+    /** Addresses: of the batch, of the records of successors and their end, and of the front cache. */
     states,
     records,
     recordsEnd,
     front,
     frontBits,
+    /** Addresses of a byte for each transition, after one for the initial states. */
     isTaken,
-    isChanged,
+    isChanged: isTaken + transitions + 1,
   };
 }
 

@@ -46,37 +46,7 @@ const LATEST_TARGETS = 1 << LATEST_BITS;
 /** The class of a target is its number modulo this one. */
 const TARGET_CLASSES = 1 << 11;
 
-export interface BlockPlan {
-  readonly words: number;
-  readonly words64: number;
-  /** Bytes per state. */
-  readonly state: number;
-  /** The most branches that fit. */
-  readonly branches: number;
-  /** Addresses: pointer to the next record, number of targets, states, and a byte per state, nonzero to skip it. */
-  readonly next: number;
-  readonly found: number;
-  readonly states: number;
-  readonly excluded: number;
-  /** The address of a record for each branch: see `Expansion`. */
-  readonly records: number;
-  /** Addresses written by `expand`: branches, number of branches up to the last one of each state, targets. */
-  readonly out: number;
-  readonly ends: number;
-  readonly targets: number;
-  readonly latest: number;
-  /** Addresses for `steps`: numbers of the targets. For each step, its target, and its actor as a word and a byte. */
-  readonly numbers: number;
-  readonly stepsBefore: number;
-  readonly lastSources: number;
-  readonly stepEnds: number;
-  readonly stepTargets: number;
-  readonly stepActors: number;
-  readonly stepBytes: number;
-  readonly truths: number;
-  readonly truthAreas: number;
-  readonly end: number;
-}
+export type BlockPlan = Readonly<ReturnType<typeof planOf>>;
 
 /** Code for a block, and the end of its memory. Interned values are stored behind that. */
 export interface PlannedCode extends Loadable {
@@ -93,21 +63,29 @@ export interface GraphCode extends PlannedCode {
   readonly knownWords: number;
 }
 
-export function planOf(words: number, branches: number, base: number, truthAreas = TRUTH_AREAS): BlockPlan {
+export function planOf(words: number, branches: number, base: number, truthAreas = TRUTH_AREAS) {
   const words64 = Math.ceil(words / 2);
   const state = 8 * words64;
   const address = addresses(base);
   return {
-    ...{ words, words64, state, branches, truthAreas },
+    ...{ words, words64, truthAreas },
+    /** Bytes per state. */
+    state,
+    /** The most branches that fit. */
+    branches,
+    /** Addresses: pointer to the next record, number of targets, states, and a byte per state, nonzero to skip it. */
     next: address(8),
     found: address(8),
     states: address(BLOCK * state),
     excluded: address(BLOCK),
+    /** The address of a record for each branch: see `Expansion`. */
     records: address(branches * (state + 8)),
+    /** Addresses written by `expand`: branches, number of branches up to the last one of each state, targets. */
     out: address(branches * BRANCH),
     ends: address(4 * BLOCK),
     targets: address(branches * state),
     latest: address((state + 8) * LATEST_TARGETS + 8),
+    /** Addresses for `steps`: numbers of the targets. For each step, its target, and its actor as a word and a byte. */
     numbers: address(4 * branches),
     stepsBefore: address(4 * branches + 4),
     lastSources: address(4 * TARGET_CLASSES),

@@ -48,28 +48,10 @@ export interface StateIndexShape {
   readonly workers: number;
 }
 
-interface IndexPlan {
-  readonly words64: number;
-  readonly keyWords64: number;
-  readonly isShared: boolean;
-  /** The number of the first state of the segment, and how many it has. */
-  readonly first: number;
-  readonly count: number;
-  readonly slots: number;
-  readonly batch: number;
-  readonly found: number;
-  readonly others: number;
-  readonly next: number;
-  readonly homes: number;
-  readonly table: number;
-  readonly states: number;
-  readonly end: number;
-  /** Mask of the bits of a slot that hold a position plus one. */
-  readonly mask: number;
-}
+type IndexPlan = Readonly<ReturnType<typeof plansOf>[number]>;
 
 /** Returns the addresses that a worker uses for each segment. */
-export function plansOf(shape: StateIndexShape, worker: number): readonly IndexPlan[] {
+export function plansOf(shape: StateIndexShape, worker: number) {
   const { words64, keyWords64 = words64, ends, batch, workers } = shape;
   const own = addressAfter(batch * (8 * words64 + 8) + CHUNK * HOME + 4);
   const wanted = FIRST_ADDRESS + worker * own;
@@ -78,12 +60,14 @@ export function plansOf(shape: StateIndexShape, worker: number): readonly IndexP
   const common = { words64, isShared: workers > 1, batch: wanted, found, others, homes, next: homes + CHUNK * HOME };
   let end = FIRST_ADDRESS + workers * own;
   return ends.map((last, at) => {
+    // The number of the first state of the segment, and how many it has.
     const first = ends[at - 1] ?? 0;
     const count = last - first;
     const slots = Math.ceil(SLOTS_PER_STATE * count) + 64;
     const table = end;
     const states = addressAfter(table + SLOT * slots);
     end = addressAfter(states + 8 * words64 * count);
+    // The bits of a slot that hold a position plus one.
     const mask = 2 ** Math.ceil(Math.log2(count + 1)) - 1;
     return { ...common, keyWords64, first, count, slots, table, states, end, mask };
   });

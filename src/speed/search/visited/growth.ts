@@ -1,16 +1,6 @@
 import type { Code, Local } from "../../wasm/function-builder.js";
 import type { Module } from "../../wasm/module-builder.js";
-import {
-  BUCKET,
-  findSlot,
-  homeBucket,
-  isInline,
-  type Slots,
-  slotBytes,
-  slotsOf,
-  type Table,
-  tableOf,
-} from "./hash-table.js";
+import { BUCKET, findSlot, homeBucket, isInline, slotBytes, slotsOf, tableOf } from "./hash-table.js";
 import { cell, load, loadLocal, store } from "./memory-map.js";
 
 /*
@@ -83,31 +73,23 @@ function writePutAside(code: Code, words64: number): void {
   store(code, cell.aside, () => code.get(aside));
 }
 
-interface Mover {
-  readonly slots: Slots;
-  readonly table: Table;
-  /** The bucket to try. */
-  readonly to: Local;
-  /** Sets `to` to the home bucket of the state in a slot. */
-  findHome(from: Local): void;
-  /** Moves the state of a slot to the first free slot from the bucket `to` on. `onWrap`: see `findSlot`. */
-  put(from: Local, onWrap?: () => void): Code;
-}
-
-function moverOf(code: Code, words64: number): Mover {
+function moverOf(code: Code, words64: number) {
   const slots = slotsOf(code, words64);
   const table = tableOf(code);
   const [hashed, to, slot] = code.locals("i64", "i32", "i32");
   return {
     slots,
     table,
+    /** The bucket to try. */
     to,
-    findHome(from) {
+    /** Sets `to` to the home bucket of the state in a slot. */
+    findHome(from: Local): void {
       slots.hashOf(from);
       code.set(hashed);
       homeBucket(code, hashed, table).set(to);
     },
-    put(from, onWrap) {
+    /** Moves the state of a slot to the first free slot from the bucket `to` on. `onWrap`: see `findSlot`. */
+    put(from: Local, onWrap?: () => void): Code {
       findSlot(code, slots, { bucket: to, slot }, "freeSlots", onWrap);
       slots.move(slot, from);
       slots.erase(from);

@@ -19,24 +19,31 @@ import { copyWords } from "../visited/hash.js";
 /** Successors of a state that are stored at once. */
 export const STORED_BRANCHES = 1 << 10;
 
-export interface WalkPlan {
-  readonly words64: number;
-  /** Bytes of a state. */
-  readonly state: number;
-  /** The address of the number of branches, without those that end in an error. */
-  readonly branches: number;
-  /** The address of the index of the first successor that is stored. */
-  readonly firstStored: number;
-  /** The address of the number of iterations of all loops, if they are counted. */
-  readonly iterations: number;
-  readonly maxIterations: number;
-  /** The addresses of the current state, and of the stored successors. */
-  readonly current: number;
-  readonly successors: number;
-  /** The address of the `BranchOrigin` of the current branch. */
-  readonly origin: number;
-  /** The address of a `BranchOrigin` for each stored successor, with its transition. */
-  readonly transitions: number;
+export type WalkPlan = Readonly<ReturnType<typeof planOf>>;
+
+function planOf(words: number, maxIterations: number) {
+  const words64 = Math.ceil(words / 2);
+  const state = 8 * words64;
+  const current = CELLS_END + 64;
+  return {
+    words64,
+    /** Bytes of a state. */
+    state,
+    /** The address of the number of branches, without those that end in an error. */
+    branches: CELLS_END,
+    /** The address of the index of the first successor that is stored. */
+    firstStored: CELLS_END + 4,
+    /** The address of the number of iterations of all loops, if they are counted. */
+    iterations: CELLS_END + 8,
+    maxIterations,
+    /** The addresses of the current state, and of the stored successors. */
+    current,
+    successors: current + state,
+    /** The address of the `BranchOrigin` of the current branch. */
+    origin: CELLS_END + 12,
+    /** The address of a `BranchOrigin` for each stored successor, with its transition. */
+    transitions: current + (1 + STORED_BRANCHES) * state,
+  };
 }
 
 export interface WalkCode extends Loadable, Pick<EmittedFunctions, "hasCrashes">, Pick<CompiledModel, "reachables"> {
@@ -78,21 +85,7 @@ export function walkCode(
 ): WalkCode {
   if (model.storage === undefined) throw new Error("internal error: the model has no layout");
   const { layout, hasHiddenNodes } = model.storage();
-  const words64 = Math.ceil(model.words / 2);
-  const state = 8 * words64;
-  const current = CELLS_END + 64;
-  const plan: WalkPlan = {
-    words64,
-    state,
-    branches: CELLS_END,
-    firstStored: CELLS_END + 4,
-    iterations: CELLS_END + 8,
-    maxIterations,
-    current,
-    successors: current + state,
-    origin: CELLS_END + 12,
-    transitions: current + (1 + STORED_BRANCHES) * state,
-  };
+  const plan = planOf(model.words, maxIterations);
   const module = new Module();
   if (isCounting) module.inEachIteration = (code) => countIteration(code, plan);
   const signature = { parameters: ["i32", "i32"], results: ["i32"] } as const;

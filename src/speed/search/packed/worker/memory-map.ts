@@ -146,72 +146,11 @@ export interface Sizes {
   readonly wide?: number;
 }
 
-export interface Plan extends PlanOptions {
-  readonly words64: number;
-  readonly keyWords64: number;
-  /** Bytes of a state, and of a record. */
-  readonly state: number;
-  readonly record: number;
-  /** Bytes that a batch takes with its successors, roughly. */
-  readonly bytes: number;
-  /** The most states, blocks and records in a batch. */
-  readonly batch: number;
-  readonly blocks: number;
-  readonly records: number;
-  /** See `Sizes`. */
-  readonly wide: number;
-  /** Bytes of the data about a block. */
-  readonly entry: number;
-  /** Addresses in the memory that workers share. */
-  readonly states: number;
-  readonly excluded: number;
-  readonly sleepSets: number;
-  readonly branches: number;
-  readonly starts: number;
-  readonly entries: number;
-  /** Positions for the branches of a batch. */
-  readonly positions: number;
-  /** A word for each shard: the number of new records, or -1 if it had no memory for them. */
-  readonly newCounts: number;
-  /** A word for each shard: the most memory that it may take, in pages of 64 KiB. */
-  readonly memoryLimits: number;
-  /** New records of the first shard. Each shard has room for `shardRecords`. */
-  readonly newRecords: number;
-  readonly shardRecords: number;
-  /** For each shard, a word for each block and one more: see search-order.ts. */
-  readonly bounds: number;
-  /** A bit for each position. */
-  readonly bits: number;
-  /** A word for each position. */
-  readonly recordAt: number;
-  /** The same, with `countsActions`. */
-  readonly branchTransitions: number;
-  readonly newStates: number;
-  readonly predecessors: number;
-  readonly newExcluded: number;
-  readonly newSleepSets: number;
-  readonly branchIndices: number;
-  /** The first address of the first worker's area. */
-  readonly end: number;
-}
+/** The sizes and addresses of a search. */
+export type Plan = Readonly<ReturnType<typeof planOf>>;
 
 /** A worker's part of the memory. */
-export interface Area {
-  readonly start: number;
-  /** A byte for each transition, the first for init: was it ever taken, and did it ever change the state? */
-  readonly isTaken: number;
-  readonly isChanged: number;
-  /** Records that have not passed the front cache yet. It is full after `STAGE_BYTES`. */
-  readonly stage: number;
-  /** The front cache. `frontStates` is a power of two. */
-  readonly front: number;
-  readonly frontStates: number;
-  /** The out-buffer of the first shard. Each has room for `shardRecords`. */
-  readonly out: number;
-  readonly shardRecords: number;
-  /** Where the memory of compiled code begins. */
-  readonly base: number;
-}
+export type Area = Readonly<ReturnType<typeof areaOf>>;
 
 /** The most states in a batch. That of one worker fits the cache; several workers need more to share. */
 export const MAX_BATCH_ALONE = 1 << 15;
@@ -248,7 +187,7 @@ export function setDefaultSizes(sizes: Sizes | undefined): void {
   defaultSizes = sizes;
 }
 
-export function planOf(needs: PlanOptions): Plan {
+export function planOf(needs: PlanOptions) {
   const { words, workers, shards, constraints, hasSleepSets = false } = needs;
   const words64 = Math.ceil(words / 2);
   const [state, record] = [8 * words64, 8 * words64 + 8];
@@ -265,28 +204,51 @@ export function planOf(needs: PlanOptions): Plan {
   const address = addresses(CELLS_END);
   return {
     ...needs,
-    ...{ words64, state, record, batch, blocks, records, shardRecords: room, positions, entry },
+    words64,
     keyWords64: needs.keyWords64 ?? words64,
+    /** Bytes of a state, and of a record. */
+    state,
+    record,
+    /** Bytes that a batch takes with its successors, roughly. */
     bytes: BYTES_PER_STATE_BYTE * batch * state,
+    /** The most states, blocks and records in a batch. */
+    batch,
+    blocks,
+    records,
+    /** Positions for the branches of a batch. */
+    positions,
+    /** See `Sizes`. */
     wide: sizes.wide ?? (needs.isHosted ? WIDE_IF_HOSTED : WIDE),
+    /** Bytes of the data about a block. */
+    entry,
+    /** Addresses in the memory that workers share. */
     states: address(batch * state),
     excluded: address(constraints > 0 ? batch : 0),
     sleepSets: address(hasSleepSets ? batch : 0),
     branches: address(4 * batch),
     starts: address(4 * batch),
     entries: address(blocks * entry),
+    /** A word for each shard: the number of new records, or -1 if it had no memory for them. */
     newCounts: address(4 * shards),
+    /** A word for each shard: the most memory that it may take, in pages of 64 KiB. */
     memoryLimits: address(4 * shards),
+    /** New records of the first shard. Each shard has room for `shardRecords`. */
     newRecords: address(room * record * shards),
+    shardRecords: room,
+    /** For each shard, a word for each block and one more: see search-order.ts. */
     bounds: address(4 * (blocks + 1) * shards),
+    /** A bit for each position. */
     bits: address(positions / 8),
+    /** A word for each position. */
     recordAt: address(4 * positions),
+    /** The same, with `countsActions`. */
     branchTransitions: address(needs.countsActions ? 4 * positions : 0),
     newStates: address(records * state),
     predecessors: address(5 * records),
     newExcluded: address(constraints > 0 ? records : 0),
     newSleepSets: address(hasSleepSets ? records : 0),
     branchIndices: address(4 * records),
+    /** The first address of the first worker's area. */
     end: address(0),
   };
 }
@@ -294,19 +256,24 @@ export function planOf(needs: PlanOptions): Plan {
 /** Each of up to this many workers has room for all records of a batch. More have less: all areas share one memory. */
 const MAX_WORKERS_WITH_FULL_BUFFERS = 8;
 
-export function areaOf({ state, record, shardRecords: all, shards, transitions, workers }: Plan, from: number): Area {
+export function areaOf({ state, record, shardRecords: all, shards, transitions, workers }: Plan, from: number) {
   const address = addresses(from);
   const recent = 2 ** Math.floor(Math.log2(Math.min(FRONT, Math.max(4, FRONT_BYTES / state))));
   const room = Math.ceil(all * Math.min(1, MAX_WORKERS_WITH_FULL_BUFFERS / workers));
   return {
     start: address(own.outBuffers + 8 * shards),
+    /** A byte for each transition, the first for init: was it ever taken, and did it ever change the state? */
     isTaken: address(transitions + 1),
     isChanged: address(transitions + 1),
+    /** Records that have not passed the front cache yet. It is full after `STAGE_BYTES`. */
     stage: address(STAGE_BYTES + MAX_CACHED_RECORDS * record),
+    /** The front cache. `frontStates` is a power of two. */
     front: address(recent * state),
     frontStates: recent,
+    /** The out-buffer of the first shard. Each has room for `shardRecords`. */
     out: address(shards * room * record),
     shardRecords: room,
+    /** Where the memory of compiled code begins. */
     base: address(0),
   };
 }

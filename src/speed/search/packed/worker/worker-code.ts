@@ -231,19 +231,14 @@ function acceptRecord(
       code.get(at).i32(2).op("i32.shl").get(branch).memory("i32.store", plan.branchIndices);
       code.i32(area.start).i32(1).memory("i32.store", own.hasWideBranch);
     });
-  if (plan.hasPredicates) writeCheckState(code, { row, at, numbers }, plan, area, written);
+  if (plan.hasPredicates) writeCheckState(code, row, { at, numbers }, plan, area, written);
   code.release(row, branch);
-}
-
-interface CheckedStates {
-  readonly row: Local;
-  readonly at: Local;
-  readonly numbers: Local;
 }
 
 function writeCheckState(
   code: Code,
-  { row, at, numbers }: CheckedStates,
+  row: Local,
+  { at, numbers }: Omit<AcceptedRecord, "record">,
   plan: Plan,
   area: Area,
   written: WorkerFunctions,
