@@ -225,6 +225,16 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
     });
   }
 
+  /** Pops a condition, and pushes 0 if it is 0. Only otherwise does it run `right`, which pushes the result (i32). */
+  andThen(right: () => void): this {
+    return this.if("i32", right, () => this.i32(0));
+  }
+
+  /** The same, but pushes 1 unless the condition is 0. */
+  orElse(right: () => void): this {
+    return this.if("i32", () => this.i32(1), right);
+  }
+
   /** Pops a condition, and returns from the function if it is not 0. The result is a constant or a local (i32). */
   returnIf(result?: number | Local): this {
     return this.if("none", () => {

@@ -226,10 +226,9 @@ export function evaluateToLocalAs(expr: Expr, type: Type, f: FunctionContext): L
 }
 
 function evaluateJunction({ kind, left, right }: ExprNode<"and" | "or">, f: FunctionContext): Type {
-  const evaluateRight = (): Type => evaluate(right, f);
   evaluate(left, f);
-  if (kind === "and") f.code.if("i32", evaluateRight, () => f.code.i32(0));
-  else f.code.if("i32", () => f.code.i32(1), evaluateRight);
+  if (kind === "and") f.code.andThen(() => evaluate(right, f));
+  else f.code.orElse(() => evaluate(right, f));
   return BOOL;
 }
 

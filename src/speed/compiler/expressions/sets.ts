@@ -209,17 +209,13 @@ function testMember(set: Expr, type: Type, value: Local, f: FunctionContext): vo
 function testFilterMember(set: ExprNode<"filter">, type: Type, value: Local, f: FunctionContext): void {
   const { code } = f;
   testMember(set.binder.set, type, value, f);
-  code.if(
-    "i32",
-    () => {
-      const of = elementsOf(f.typing.of(set.binder.set));
-      code.get(value);
-      convert(type, of, f, () => code.op("unreachable"));
-      bindPattern(present(set.binder.patterns[0]), of, f.popToLocal(of), f);
-      evaluate(set.predicate, f);
-    },
-    () => code.i32(0),
-  );
+  code.andThen(() => {
+    const of = elementsOf(f.typing.of(set.binder.set));
+    code.get(value);
+    convert(type, of, f, () => code.op("unreachable"));
+    bindPattern(present(set.binder.patterns[0]), of, f.popToLocal(of), f);
+    evaluate(set.predicate, f);
+  });
 }
 
 /** Pushes the result of the body (i32) for a value that is not `none`, and 0 for `none`. */

@@ -145,14 +145,10 @@ export function ifDistinct(mailbox: SequenceView, at: Local, f: FunctionContext,
   const { code } = f;
   const before = f.local("i32");
   code.get(at).op("i32.eqz");
-  code.if(
-    "i32",
-    () => code.i32(1),
-    () => {
-      code.get(at).i32(1).op("i32.sub").set(before);
-      testDifferent(mailbox.element(at), mailbox.element(before), f);
-    },
-  );
+  code.orElse(() => {
+    code.get(at).i32(1).op("i32.sub").set(before);
+    testDifferent(mailbox.element(at), mailbox.element(before), f);
+  });
   code.if("none", body);
 }
 

@@ -33,11 +33,7 @@ export function evaluateEnabled(expr: ExprNode<"enabled" | "taken">, f: Function
   const { code, context } = f;
   const differs = defineDiffers(context, present(f.next));
   code.i32(f.frame).call(differs);
-  code.if(
-    "i32",
-    () => testBranch(expr.step, searchForState(present(f.next), f), f),
-    () => code.i32(0),
-  );
+  code.andThen(() => testBranch(expr.step, searchForState(present(f.next), f), f));
   return BOOL;
 }
 

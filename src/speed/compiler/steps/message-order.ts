@@ -14,17 +14,9 @@ export function forEachByMessage(mailbox: SequenceView, f: FunctionContext, body
     f.forEachIndex(mailbox.length, (at) =>
       ifDistinct(mailbox, at, f, () => {
         testUnset(last, f);
-        code.if(
-          "i32",
-          () => code.i32(1),
-          () => testFollows(mailbox, at, last, f),
-        );
+        code.orElse(() => testFollows(mailbox, at, last, f));
         testUnset(best, f);
-        code.if(
-          "i32",
-          () => code.i32(1),
-          () => testAfter(mailbox.element(best), mailbox.element(at), f),
-        );
+        code.orElse(() => testAfter(mailbox.element(best), mailbox.element(at), f));
         code.op("i32.and").if("none", () => code.get(at).set(best));
       }),
     );

@@ -144,9 +144,9 @@ export function ifPresent(
     return;
   }
   readHead(place, f);
-  f.code
-    .op("i32.wrap_i64")
-    .if(result, () => body(payloadIn(place)), result === "i32" ? () => f.code.i32(0) : undefined);
+  f.code.op("i32.wrap_i64");
+  if (result === "i32") f.code.andThen(() => body(payloadIn(place)));
+  else f.code.if("none", () => body(payloadIn(place)));
 }
 
 /** Returns the value in an option, and other places unchanged. `onNone` pops a condition that is true for `none`. */
