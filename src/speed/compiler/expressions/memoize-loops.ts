@@ -50,25 +50,12 @@ export function memoizeLoop<T extends Loop>(
     ({ root }) => root !== name && !(root.kind === "binding" && f.constants.has(root.binding.number)),
   );
   const type = result ?? typing.of(expr);
-  if (
-    inputs === undefined ||
-    !fits(
-      inputs.map((each) => typing.of(each.expr)),
-      64,
-    ) ||
-    !fits([type], 32)
-  )
-    return write(expr);
+  const exprs = inputs?.map((each) => each.expr);
+  if (exprs === undefined || !fitsEntry(exprs, type, f)) return write(expr);
 
   const whole = evaluateToLocal(set, f);
   f.bind(binding, whole.type, whole.local);
-  pushCached(
-    whole.local,
-    inputs.map((each) => each.expr),
-    { type, entries: ENTRIES },
-    f,
-    () => write(loop),
-  );
+  pushCached(whole.local, exprs, { type, entries: ENTRIES }, f, () => write(loop));
   return type;
 }
 
@@ -79,8 +66,8 @@ const CALL_ENTRIES = 1 << 14;
 export function memoizeCall(definition: Definition, type: Type, f: FunctionContext, write: () => void): void {
   const { isOfMonitor, parameters, span } = definition;
   const [set, ...inputs] = parameters.map((binding): Expr => ({ kind: "binding", binding, type: binding.type, span }));
-  const types = inputs.map((each) => f.typing.of(each));
-  const hasKey = isOfMonitor && set && isInterned(f.typing.of(set)) && fits(types, 64) && fits([type], 32);
+
+  const hasKey = isOfMonitor && set && isInterned(f.typing.of(set)) && fitsEntry(inputs, type, f);
   if (!hasKey || isSwitchedOff("loop-results")) write();
   else pushCached(evaluateToLocal(set, f).local, inputs, { type, entries: CALL_ENTRIES }, f, write);
 }
@@ -110,6 +97,12 @@ function firstBinderOf(loop: Loop): Binder {
 
 function withFirstBinder<T extends Loop>(loop: T, binder: Binder): T {
   return "binders" in loop ? { ...loop, binders: loop.binders.with(0, binder) } : { ...loop, binder };
+}
+
+/** True if an entry of the cache has room for the inputs and the result. */
+function fitsEntry(inputs: readonly Expr[], result: Type, { typing }: FunctionContext): boolean {
+  const types = inputs.map((each) => typing.of(each));
+  return fits(types, 64) && fits([result], 32);
 }
 
 function fits(types: readonly Type[], bits: number): boolean {
