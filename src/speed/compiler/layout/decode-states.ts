@@ -1,6 +1,6 @@
 import { List } from "immutable";
 import { present } from "../../../core/base/present.js";
-import { mapComponents, type Type } from "../../../core/model/ir.js";
+import { mapComponents, type Type, type Variable } from "../../../core/model/ir.js";
 import type { Program } from "../../../core/model/program/program.js";
 import { toDatum } from "../../../core/model/values/datum.js";
 import { functionFrom, isSparse, MIN_STORED_INT, valuesOf } from "../../../core/model/values/domain.js";
@@ -16,7 +16,7 @@ import {
   type StoredLayout,
   Unreadable,
 } from "../../abi/stored-layout.js";
-import { isScratch, keysOf, type Layout, layoutOf, packChunks } from "./state-layout.js";
+import { isScratch, keysOf, type Layout, layoutOf, packChunks, type Slot } from "./state-layout.js";
 import {
   elementWords,
   headOf,
@@ -68,8 +68,31 @@ function createRecoder(
   oldNodes: Nodes,
   newNodes: Nodes,
 ): Recode {
+  const moveOf = ({ type, bit }: Slot, variable: Variable): Recode => {
+    const storedVariable = stored.variables.find(({ name }) => name === variable.name);
+    if (storedVariable === undefined) throw new Unreadable(`there is no variable ${variable.name}`);
+    const form = formOf(type);
+    const { width } = form;
+    if (!hasNodes(form) && JSON.stringify(form) === JSON.stringify(storedVariable.form)) {
+      return (from, to) => copyBits(from, storedVariable.bit, to, bit, width);
+    }
+    const keys = keysOf(variable, program);
+    const cache = new Map<bigint, bigint>();
+    const encode = (image: bigint): bigint => {
+      const newImage = imageOf(decode(image, storedVariable.form, type, oldNodes, keys), type, newNodes);
+      if (newImage !== BigInt.asUintN(width, newImage))
+        throw new Unreadable(`a value of ${variable.name} is out of its range`);
+      if (cache.size === CACHE_SIZE) cache.clear();
+      cache.set(image, newImage);
+      return newImage;
+    };
+    return (from, to) => {
+      const image = readBits(from, storedVariable.bit, storedVariable.form.width);
+      putBits(to, bit, cache.get(image) ?? encode(image));
+    };
+  };
   const moves = layout.slots.flatMap((place, slot) =>
-    isScratch(place, layout) ? [] : createMove(slot, program, layout, stored, oldNodes, newNodes),
+    isScratch(place, layout) ? [] : moveOf(place, present(program.model.variables[slot])),
   );
   const { chunks, words } = layout;
   const whole = new Uint32Array(words);
@@ -82,39 +105,6 @@ function createRecoder(
     whole.fill(0);
     for (const move of moves) move(state, whole);
     packChunks(whole, layout, newNodes, to);
-  };
-}
-
-function createMove(
-  slot: number,
-  program: Program,
-  layout: Layout,
-  stored: StoredLayout,
-  oldNodes: Nodes,
-  newNodes: Nodes,
-): Recode {
-  const variable = present(program.model.variables[slot]);
-  const { type, bit } = present(layout.slots[slot]);
-  const storedVariable = stored.variables.find(({ name }) => name === variable.name);
-  if (storedVariable === undefined) throw new Unreadable(`there is no variable ${variable.name}`);
-  const form = formOf(type);
-  const { width } = form;
-  if (!hasNodes(form) && JSON.stringify(form) === JSON.stringify(storedVariable.form)) {
-    return (from, to) => copyBits(from, storedVariable.bit, to, bit, width);
-  }
-  const keys = keysOf(variable, program);
-  const cache = new Map<bigint, bigint>();
-  const encode = (image: bigint): bigint => {
-    const newImage = imageOf(decode(image, storedVariable.form, type, oldNodes, keys), type, newNodes);
-    if (newImage !== BigInt.asUintN(width, newImage))
-      throw new Unreadable(`a value of ${variable.name} is out of its range`);
-    if (cache.size === CACHE_SIZE) cache.clear();
-    cache.set(image, newImage);
-    return newImage;
-  };
-  return (from, to) => {
-    const image = readBits(from, storedVariable.bit, storedVariable.form.width);
-    putBits(to, bit, cache.get(image) ?? encode(image));
   };
 }
 
