@@ -1,6 +1,6 @@
 import type { Warning } from "../../../core/base/warning.js";
 import type { Count, Integer } from "../../../core/contracts/datum.js";
-import type { SearchCounters, Standstill } from "../../../core/contracts/search-counters.js";
+import type { Standstill } from "../../../core/contracts/search-counters.js";
 import type { CompiledModel } from "../../abi/abi.js";
 import { armsIn, joinArms } from "../../abi/arm-sets.js";
 import { heap } from "../../abi/heap-layout.js";
@@ -8,12 +8,10 @@ import { endOf, loadStore, saveStore, seal, sealedEnd } from "../../abi/node-sto
 import type { StoredLayout } from "../../abi/stored-layout.js";
 import { checksumOf } from "../storage/checksum.js";
 import type { Rows } from "../storage/row-file.js";
-import type { DelayedDuplicates } from "./delayed-duplicates.js";
-import type { FoundStates } from "./found-states.js";
 import { type AddressRange, withoutGaps } from "./heap-gaps.js";
 import { rebuild } from "./rebuild.js";
 import { archiveBytes, archiveHead, restoreArchive, type SavedArchive } from "./saved-archive.js";
-import type { ValueBudget } from "./value-budget.js";
+import type { SearchContext } from "./slow-path.js";
 import { planOf } from "./worker/memory-map.js";
 import { workerCode } from "./worker/worker-code.js";
 import type { Workers } from "./workers.js";
@@ -91,24 +89,13 @@ export interface SavedBytes {
 export const counts = ["states", "initial", "outside", "steps", "depth", "expanded", "level"] as const;
 export type Counts = Readonly<Record<(typeof counts)[number], Count>>;
 
-/** The parts of a search that a checkpoint stores. */
-export interface SearchParts {
-  readonly model: CompiledModel;
-  readonly workers: Workers;
-  readonly counters: SearchCounters;
-  readonly foundStates: FoundStates;
-  readonly delayed: DelayedDuplicates;
-  /** Undefined if the search cannot have an archive. */
-  readonly valueBudget: ValueBudget | undefined;
-}
-
 /** Moves lists of the search, and these ones, to disk if memory is short. */
 export type RelieveMemory = (more?: readonly Rows[]) => void;
 
 export type Position = Pick<SavedSearch, "next" | "levelEnd">;
 
-export function headOf(parts: SearchParts, { next, levelEnd }: Position): SavedSearch {
-  const { model, workers, counters, foundStates, delayed } = parts;
+export function headOf(context: SearchContext, { next, levelEnd }: Position): SavedSearch {
+  const { model, workers, counters, foundStates, delayed } = context;
   const { states, initial, outside, steps, depth, expanded } = counters;
   // A complete search has entered an empty level, and does so again when it is resumed.
   const level = counters.end === "exhausted" ? counters.level - 1 : counters.level;
@@ -134,15 +121,15 @@ export function headOf(parts: SearchParts, { next, levelEnd }: Position): SavedS
     store: workers.store && endOf(workers.store),
     sealed: workers.store && sealedEnd(workers.store),
     ...(model.mayListViews && { mayListViews: true }),
-    ...(foundStates.archive && archiveHead(parts, foundStates.archive)),
+    ...(foundStates.archive && archiveHead(context, foundStates.archive)),
   };
 }
 
 /** Returns the bytes of a checkpoint. Each piece is valid until the next one is read. */
-export function* bytesOf(parts: SearchParts): Generator<Uint8Array, void, undefined> {
-  const { workers, foundStates, delayed } = parts;
+export function* bytesOf(context: SearchContext): Generator<Uint8Array, void, undefined> {
+  const { workers, foundStates, delayed } = context;
   for (const list of foundStates.lists) yield* list.save();
-  if (foundStates.archive !== undefined) return yield* archiveBytes(parts, foundStates.archive);
+  if (foundStates.archive !== undefined) return yield* archiveBytes(context, foundStates.archive);
   if (workers.heapStart !== undefined) {
     const { views, heapEnd } = workers.worker.instance;
     for (const part of withoutGaps([workers.heapStart, heapEnd], workers.heapGaps.all))
@@ -160,20 +147,20 @@ export function* bytesOf(parts: SearchParts): Generator<Uint8Array, void, undefi
  * @throws the error of `from` if the head belongs to another kind of search
  */
 export function restore(
-  parts: SearchParts,
+  context: SearchContext,
   saved: SavedSearch,
   from: SavedBytes,
   relieveMemory: RelieveMemory,
 ): boolean {
-  const { model, workers, counters, foundStates, delayed } = parts;
-  if (!isValid(parts, saved)) throw from.damaged("its search is stored in another form");
+  const { model, workers, counters, foundStates, delayed } = context;
+  if (!isValid(context, saved)) throw from.damaged("its search is stored in another form");
   Object.assign(counters, saved.counts);
   restoreArms(workers, saved);
   counters.standstill = resumedStandstill(saved, model);
   for (const warning of saved.warnings ?? []) model.warnings?.add(warning);
   const { archive } = saved;
-  if (archive !== undefined) return restoreArchive(parts, { ...saved, archive }, from, relieveMemory);
-  if (!hasSameLayout(parts, saved)) return rebuild(parts, saved, from, relieveMemory);
+  if (archive !== undefined) return restoreArchive(context, { ...saved, archive }, from, relieveMemory);
+  if (!hasSameLayout(context, saved)) return rebuild(context, saved, from, relieveMemory);
   const take = (into: Uint8Array): void => from.take(into);
   for (const [at, list] of foundStates.lists.entries()) {
     list.load(...(saved.lists[at] ?? [0, 0]), take, () => relieveMemory());
@@ -212,7 +199,7 @@ export function loadValues({ store }: Workers, saved: SavedSearch, from: SavedBy
 }
 
 /** True if the code that saved the search has the same layout in memory. */
-export function hasSameLayout({ model, workers, foundStates }: SearchParts, saved: SavedSearch): boolean {
+export function hasSameLayout({ model, workers, foundStates }: SearchContext, saved: SavedSearch): boolean {
   return (
     saved.code === fingerprint(model) &&
     saved.state === workers.plan.state &&
@@ -222,7 +209,7 @@ export function hasSameLayout({ model, workers, foundStates }: SearchParts, save
 }
 
 /** True if the head fits this search and is consistent. */
-function isValid({ model, workers, foundStates }: SearchParts, saved: SavedSearch): boolean {
+function isValid({ model, workers, foundStates }: SearchContext, saved: SavedSearch): boolean {
   const { lists, next, levelEnd, heap: cells } = saved;
   const counted = readCounters(workers, model);
   const addresses = [cells?.[0] ?? 0, ...(saved.gaps ?? []).flat(), cells?.[1] ?? 0];

@@ -1,4 +1,3 @@
-import type { CompiledModel } from "../../abi/abi.js";
 import type { HostEvaluator } from "../../abi/hosted.js";
 import { Instance } from "../runtime/instance.js";
 import { NOWHERE } from "../storage/predecessors.js";
@@ -18,7 +17,6 @@ const PIECE_BYTES = 1 << 20;
  * A compiled `Init` of TLA+ is only in that second module, which lists all.
  */
 export class InitialSearch {
-  readonly #model: CompiledModel;
   readonly #context: SearchContext;
   readonly #slowPath: SlowPath;
   readonly #observeLimits: () => void;
@@ -29,9 +27,9 @@ export class InitialSearch {
   readonly #width: number;
 
   /** @param observeLimits ends the search if it has no room for the next piece */
-  constructor(model: CompiledModel, context: SearchContext, slowPath: SlowPath, observeLimits: () => void) {
+  constructor(context: SearchContext, slowPath: SlowPath, observeLimits: () => void) {
     const { plan, area } = context.workers;
-    this.#model = model;
+
     this.#context = context;
     this.#slowPath = slowPath;
     this.#observeLimits = observeLimits;
@@ -47,7 +45,8 @@ export class InitialSearch {
   run(): void {
     const { evaluator } = this.#context.workers.worker.instance;
     if (evaluator !== undefined) this.#searchHosted(evaluator);
-    else if (this.#model.writeInitial || (this.#searchFirstPiece() && this.#goesOn())) this.#searchOtherPieces();
+    else if (this.#context.model.writeInitial || (this.#searchFirstPiece() && this.#goesOn()))
+      this.#searchOtherPieces();
   }
 
   get #hasEnded(): boolean {
@@ -96,7 +95,7 @@ export class InitialSearch {
     evaluator.afterBranch = () => {
       const isFull = ++branches % this.#piece === 0;
       // The output of `Init` and that of the claims take turns.
-      if (!isFull && !(this.#model.hasEffects && branches < this.#piece)) return true;
+      if (!isFull && !(this.#context.model.hasEffects && branches < this.#piece)) return true;
       this.#endPiece();
       if (isFull ? !this.#goesOn() : this.#hasEnded) return false;
       this.#beginPiece();
@@ -122,9 +121,9 @@ export class InitialSearch {
   }
 
   #searchOtherPieces(): void {
-    const { workers } = this.#context;
+    const { model, workers } = this.#context;
     const sizes = { plan: workers.plan, piece: this.#piece };
-    const { code, memory } = workers.load((base, maxPages) => initialCode(this.#model, sizes, base, maxPages));
+    const { code, memory } = workers.load((base, maxPages) => initialCode(model, sizes, base, maxPages));
     let known = this.#context.counters.initialBranches;
     let errors = 0;
     const searchBuffer = (): void => {

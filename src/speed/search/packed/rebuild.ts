@@ -6,10 +6,10 @@ import {
   restoreCounters,
   type SavedBytes,
   type SavedSearch,
-  type SearchParts,
 } from "./checkpoint.js";
 import { withoutGaps } from "./heap-gaps.js";
 import { findsOwnNodes, nodesOf, SavedNodes } from "./interned-nodes.js";
+import type { SearchContext } from "./slow-path.js";
 import type { Workers } from "./workers.js";
 
 /** States that are packed at once. */
@@ -26,13 +26,13 @@ type Take = (into: Uint8Array) => void;
  * @throws the error of `from` if this code cannot read the states
  */
 export function rebuild(
-  parts: SearchParts,
+  context: SearchContext,
   saved: SavedSearch,
   from: SavedBytes,
   relieveMemory: RelieveMemory,
 ): boolean {
   try {
-    return rebuildFrom(parts, saved, from, relieveMemory);
+    return rebuildFrom(context, saved, from, relieveMemory);
   } catch (error) {
     if (error instanceof RangeError) return false;
     if (!(error instanceof Unreadable)) throw error;
@@ -40,8 +40,13 @@ export function rebuild(
   }
 }
 
-function rebuildFrom(parts: SearchParts, saved: SavedSearch, from: SavedBytes, relieveMemory: RelieveMemory): boolean {
-  const { model, workers, foundStates, delayed } = parts;
+function rebuildFrom(
+  context: SearchContext,
+  saved: SavedSearch,
+  from: SavedBytes,
+  relieveMemory: RelieveMemory,
+): boolean {
+  const { model, workers, foundStates, delayed } = context;
   const storage = model.storage?.();
   if (storage === undefined) throw from.damaged("its search is stored in another form");
   const take: Take = (into) => from.take(into);
@@ -64,7 +69,7 @@ function rebuildFrom(parts: SearchParts, saved: SavedSearch, from: SavedBytes, r
   const [first = 0, length = 0] = saved.lists[0] ?? [];
   const waiting = foundStates.createList(saved.state);
   waiting.load(first, length, take, () => relieveMemory([waiting]));
-  loadLists(parts, saved, take, relieveMemory);
+  loadLists(context, saved, take, relieveMemory);
   restoreCounters(workers, saved.counted);
   if (keepsHeap && !loadHeap(workers, saved, from)) return false;
   if (keepsHeap && !findsOwnNodes(workers)) throw new Unreadable("its values have other hashes");
@@ -113,7 +118,7 @@ function isHeapLoadable({ heap, store, arms }: SavedSearch, { heapStart }: Worke
 
 /** Loads the lists that follow the states. */
 export function loadLists(
-  { foundStates }: SearchParts,
+  { foundStates }: SearchContext,
   saved: SavedSearch,
   take: Take,
   relieveMemory: RelieveMemory,

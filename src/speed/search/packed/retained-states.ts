@@ -3,8 +3,8 @@ import type { ExportedFunction, Loadable } from "../runtime/instance.js";
 import type { MoreThreads } from "../runtime/team.js";
 import type { GraphMemory } from "../storage/graph-memory.js";
 import type { Rows } from "../storage/row-file.js";
-import type { SearchParts } from "./checkpoint.js";
 import type { GraphValues } from "./graph-values.js";
+import type { SearchContext } from "./slow-path.js";
 import type { StepLog } from "./step-log.js";
 
 export type StateRows = Pick<Rows, "length" | "width" | "read">;
@@ -52,8 +52,7 @@ const GRAPH_BYTES = 32;
 
 /** See `PackedSearch.retained`. */
 export function retainedStatesOf(
-  { model, workers, counters, foundStates, valueBudget }: SearchParts,
-  log: StepLog | undefined,
+  { model, workers, counters, foundStates, valueBudget, log }: SearchContext,
   memory: GraphMemory,
   values: GraphValues | undefined,
 ): RetainedStates | undefined {

@@ -1,15 +1,9 @@
 import type { Count } from "../../../core/contracts/datum.js";
 import { saveStore, sealedEnd } from "../../abi/node-store.js";
 import type { Archive } from "./archive.js";
-import {
-  loadValues,
-  type RelieveMemory,
-  restoreCounters,
-  type SavedBytes,
-  type SavedSearch,
-  type SearchParts,
-} from "./checkpoint.js";
+import { loadValues, type RelieveMemory, restoreCounters, type SavedBytes, type SavedSearch } from "./checkpoint.js";
 import { loadLists } from "./rebuild.js";
+import type { SearchContext } from "./slow-path.js";
 
 /*
  * The checkpoint of a search with an archive has no heap and no shards, so it resumes with any memory and any workers.
@@ -25,13 +19,13 @@ export interface SavedArchive {
 }
 
 /** Returns the members of a head that an archive changes. */
-export function archiveHead({ workers: { store } }: SearchParts, { queue, keys }: Archive): Partial<SavedSearch> {
+export function archiveHead({ workers: { store } }: SearchContext, { queue, keys }: Archive): Partial<SavedSearch> {
   const archive = { forms: [queue.forms.first, queue.forms.length], keys: keys.words } as const;
   return { archive, shards: [], heap: undefined, gaps: undefined, store: store && sealedEnd(store) };
 }
 
 /** Returns the bytes after the lists. */
-export function* archiveBytes({ workers: { store } }: SearchParts, { queue, keys }: Archive): Iterable<Uint8Array> {
+export function* archiveBytes({ workers: { store } }: SearchContext, { queue, keys }: Archive): Iterable<Uint8Array> {
   yield* queue.forms.save();
   if (store !== undefined) yield* saveStore(store, sealedEnd(store));
   yield* keys.save();
@@ -39,12 +33,12 @@ export function* archiveBytes({ workers: { store } }: SearchParts, { queue, keys
 
 /** Returns false if there is not enough memory, or no disk. */
 export function restoreArchive(
-  parts: SearchParts,
+  context: SearchContext,
   saved: SavedSearch & { readonly archive: SavedArchive },
   from: SavedBytes,
   relieveMemory: RelieveMemory,
 ): boolean {
-  const { model, workers, foundStates, delayed, valueBudget } = parts;
+  const { model, workers, foundStates, delayed, valueBudget } = context;
   const refuse = (why: string): Error => from.foreign?.(why) ?? from.damaged(why);
   if (JSON.stringify(saved.layout) !== JSON.stringify(model.storage?.().layout))
     throw refuse("its states have another layout");
@@ -54,7 +48,7 @@ export function restoreArchive(
   foundStates.archive = archive;
   delayed.becomeCache();
   archive.queue.starts.load(...(saved.lists[0] ?? [0, 0]), take, () => relieveMemory());
-  loadLists(parts, saved, take, relieveMemory);
+  loadLists(context, saved, take, relieveMemory);
   archive.queue.forms.load(...saved.archive.forms, take, () => relieveMemory());
   restoreCounters(workers, saved.counted);
   if (!loadValues(workers, saved, from)) return false;

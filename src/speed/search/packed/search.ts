@@ -7,15 +7,7 @@ import { MemoryBudget, reasonOf } from "../storage/memory-budget.js";
 import type { Predecessors } from "../storage/predecessors.js";
 import type { Rows } from "../storage/row-file.js";
 import { Batch, BatchSearch } from "./batch.js";
-import {
-  bytesOf,
-  hasSameLayout,
-  headOf,
-  restore,
-  type SavedBytes,
-  type SavedSearch,
-  type SearchParts,
-} from "./checkpoint.js";
+import { bytesOf, hasSameLayout, headOf, restore, type SavedBytes, type SavedSearch } from "./checkpoint.js";
 import { CountedActions } from "./counted-actions.js";
 import { DelayedDuplicates } from "./delayed-duplicates.js";
 import { FoundStates } from "./found-states.js";
@@ -55,8 +47,7 @@ export const VALUES_UNSPILLED = "the values cannot spill";
  */
 export class PackedSearch {
   readonly #options: PackedOptions;
-  readonly #listener: SearchListener;
-  readonly #model: CompiledModel;
+  readonly #context: SearchContext;
   readonly counters = new SearchCounters();
   readonly #workers: Workers;
   readonly #foundStates: FoundStates;
@@ -79,8 +70,7 @@ export class PackedSearch {
 
   constructor(model: CompiledModel, listener: SearchListener, options: PackedOptions) {
     this.#options = options;
-    this.#listener = listener;
-    this.#model = model;
+
     const forWorkers = workersOptions(options, model.isHosted);
     const workers = new Workers(model, forWorkers, (...verdict) => slowPath.onVerdict(...verdict));
     const mayArchive =
@@ -113,6 +103,7 @@ export class PackedSearch {
     );
     this.#delayed = new DelayedDuplicates(workers, this.counters, this.#budget, options.spillNow ?? (() => false));
     const context: SearchContext = {
+      model,
       workers,
       batch: new Batch(workers, this.#foundStates, this.#delayed),
       counters: this.counters,
@@ -136,6 +127,7 @@ export class PackedSearch {
         return hadGarbage;
       },
     };
+    this.#context = context;
     if (options.countsActions) this.counters.actions = new ActionCounts(model.transitions);
     context.actions = this.counters.actions && new CountedActions(context, this.counters.actions);
     const slowPath = new SlowPath(context);
@@ -146,7 +138,7 @@ export class PackedSearch {
     if (this.#graphValues !== undefined) this.#log?.follow(this.#graphValues);
     this.#samples = listener.onSample && model.storage && new SampledExpansions(context, model.storage());
     this.#batches = new BatchSearch(context, slowPath);
-    this.#initial = new InitialSearch(model, context, slowPath, () => this.#observeLimits());
+    this.#initial = new InitialSearch(context, slowPath, () => this.#observeLimits());
     this.#setMemoryLimits();
     if (options.from !== undefined) this.#restore(options.from.head.search, options.from);
     else if (model.watchesStandstills) this.counters.standstill = "none";
@@ -174,7 +166,7 @@ export class PackedSearch {
   }
 
   get evaluations() {
-    return this.#workers.evaluations(this.#model.sites);
+    return this.#workers.evaluations(this.#context.model.sites);
   }
 
   get profile(): Profile {
@@ -210,7 +202,7 @@ export class PackedSearch {
    * All states found so far. Undefined unless `retainStates` is set, or if the search ended in the middle of a batch.
    */
   get retained(): RetainedStates | undefined {
-    return retainedStatesOf(this.#parts, this.#log, this.#budget.graph, this.#graphValues);
+    return retainedStatesOf(this.#context, this.#budget.graph, this.#graphValues);
   }
 
   /** Returns the content of a checkpoint. Undefined at a limit or violation. Read `pieces` before it goes on. */
@@ -219,8 +211,7 @@ export class PackedSearch {
     if (this.counters.end === undefined) this.resolveDuplicates();
     const { end = "stopped", hasPartialExpansion } = this.counters;
     if ((end !== "stopped" && end !== "exhausted") || hasPartialExpansion) return undefined;
-    const parts = this.#parts;
-    return { search: headOf(parts, this.#frontier), pieces: () => bytesOf(parts) };
+    return { search: headOf(this.#context, this.#frontier), pieces: () => bytesOf(this.#context) };
   }
 
   get spilled(): number {
@@ -279,25 +270,14 @@ export class PackedSearch {
     this.#checkNumbers();
   }
 
-  get #parts(): SearchParts {
-    return {
-      model: this.#model,
-      workers: this.#workers,
-      counters: this.counters,
-      foundStates: this.#foundStates,
-      delayed: this.#delayed,
-      valueBudget: this.#valueBudget,
-    };
-  }
-
   /** The values of a state that is not dropped. Undefined if the model has no layout to read them by. */
   valuesOf(number: number): readonly Datum[] | undefined {
-    return this.#model.storage?.().values(this.#foundStates.wordsOf(number), nodesOf(this.#workers));
+    return this.#context.model.storage?.().values(this.#foundStates.wordsOf(number), nodesOf(this.#workers));
   }
 
   /** Defined for lowered code. Returns a function like `valuesOf` for `Engine.ids`. */
   idReader(): ((number: number) => Int32Array) | undefined {
-    const idsOf = this.#model.storage?.().idReader?.(nodesOf(this.#workers));
+    const idsOf = this.#context.model.storage?.().idReader?.(nodesOf(this.#workers));
     return idsOf && ((number) => idsOf(this.#foundStates.wordsOf(number)));
   }
 
@@ -310,7 +290,7 @@ export class PackedSearch {
       sample.addBefore(this.found, states);
       if (!isByNumber) sample.add(this.found - 1, states);
     });
-    const storage = this.#model.storage?.();
+    const storage = this.#context.model.storage?.();
     const rows = isByNumber ? sample.numberedRows(this.found) : sample.rows;
     if (storage === undefined) return [];
     return rows.map((row) => () => {
@@ -324,9 +304,9 @@ export class PackedSearch {
       this.#relieveMemory(more);
       this.#setMemoryLimits();
     };
-    this.isRebuilt = !hasSameLayout(this.#parts, saved);
+    this.isRebuilt = !hasSameLayout(this.#context, saved);
     this.#endIfDiskFails(() => {
-      if (!restore(this.#parts, saved, from, relieveMemory)) this.counters.end = "memory";
+      if (!restore(this.#context, saved, from, relieveMemory)) this.counters.end = "memory";
     });
     this.#frontier.next = saved.next;
     this.#frontier.levelEnd = saved.levelEnd;
@@ -374,7 +354,7 @@ export class PackedSearch {
     const counters = this.counters;
     this.#valueBudget?.beginBatch();
     this.#endIfDiskFails(() => this.#batches.findInitial(this.#initial));
-    this.#listener.onLevelEnd();
+    this.#context.listener.onLevelEnd();
     counters.enterFirstLevel();
     this.#shareLevel();
     this.#frontier.levelEnd = this.found;
@@ -414,7 +394,7 @@ export class PackedSearch {
   #enterLevel(): boolean {
     const counters = this.counters;
     this.resolveDuplicates();
-    this.#listener.onLevelEnd();
+    this.#context.listener.onLevelEnd();
     if (counters.end !== undefined) return false;
     this.#frontier.levelEnd = this.found;
     counters.level += 1;

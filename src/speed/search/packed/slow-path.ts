@@ -1,6 +1,6 @@
 import { BranchCounter } from "../../../core/contracts/branch-counter.js";
 import type { SearchCounters } from "../../../core/contracts/search-counters.js";
-import { STEP_INVARIANT } from "../../abi/abi.js";
+import { type CompiledModel, STEP_INVARIANT } from "../../abi/abi.js";
 import { LATE, type SlowPathAccess } from "../../abi/hosted.js";
 import { NOWHERE } from "../storage/predecessors.js";
 import type { Rows } from "../storage/row-file.js";
@@ -24,6 +24,7 @@ import type { Workers } from "./workers.js";
 
 /** What the parts of a packed search share. */
 export interface SearchContext {
+  readonly model: CompiledModel;
   readonly workers: Workers;
   readonly batch: Batch;
   readonly counters: SearchCounters;
