@@ -4,7 +4,6 @@ import type { Bounds, Collector, Purpose } from "../storage/memory-budget.js";
 import type { SavedBytes, SavedSearch } from "./checkpoint.js";
 import { affordableThreads, type Dismissal, THREAD_BYTES } from "./dismissal.js";
 import type { Sizes } from "./worker/memory-map.js";
-import type { WorkersOptions } from "./workers.js";
 
 export interface PackedOptions extends Bounds, Collector, Purpose {
   readonly maxStates?: number | undefined;
@@ -49,7 +48,9 @@ export function shardsFor({ workers = 1, memory = 0 }: PackedOptions): number {
   return workers * Math.max(1, Math.ceil((VISITED_SHARE * memory) / SHARD_BYTES / workers));
 }
 
-export function workersOptions(given: PackedOptions, isHosted = false): WorkersOptions {
+export type WorkersOptions = Readonly<ReturnType<typeof workersOptions>>;
+
+export function workersOptions(given: PackedOptions, isHosted = false) {
   const threadBytes = THREAD_BYTES[isHosted ? "hosted" : "compiled"];
   // Without `resident`, the limit applies only to what the search holds.
   const processLimit = given.resident && given.memory;
@@ -61,23 +62,20 @@ export function workersOptions(given: PackedOptions, isHosted = false): WorkersO
   // Those of a store have no addresses, and each worker's evaluator needs memory.
   const isFree = saved?.heap === undefined || (saved.store !== undefined && options.workers !== saved.workers);
   const { workers, sizes } = isFree ? options : saved;
-  const memory = isFree ? options.memory : undefined;
-  const { threads, dismissal, growth, disk, recordedAtoms, memory: storeBytes } = options;
-  const threadLimit = processLimit === undefined ? undefined : { count: maxThreads, bytesEach: threadBytes };
   return {
+    ...options,
     workers,
     shards,
     sizes,
-    memory,
-    storeBytes,
-    threads,
-    threadLimit,
-    dismissal,
-    growth,
+    /** Bytes for the whole search, if they bound its batches. */
+    memory: isFree ? options.memory : undefined,
+    /** The most bytes for the values of hosted code. */
+    storeBytes: options.memory,
+    /** Defined if threads count against a memory limit. A checkpoint may need areas for more workers than that. */
+    threadLimit: processLimit === undefined ? undefined : { count: maxThreads, bytesEach: threadBytes },
+    /** True if the search goes on from a checkpoint, perhaps with the last few states of a wide level. */
     isResumed: saved !== undefined,
+    /** See `placeWorkers`. */
     heapStart: saved?.store === undefined ? saved?.heap?.[0] : undefined,
-    disk,
-    recordedAtoms,
-    countsActions: options.countsActions,
   };
 }

@@ -7,18 +7,19 @@ import { CELLS_END } from "../runtime/barrier.js";
 import { createMemory, type ExportedFunction, type Loadable, MAX_PAGES, PAGE } from "../runtime/instance.js";
 import { type MoreThreads, Team, type Threads } from "../runtime/team.js";
 import { TeamGrowth } from "../runtime/team-growth.js";
-import { type Disk, openOwnFile } from "../storage/disk.js";
+import { openOwnFile } from "../storage/disk.js";
 import type { MemoryBudget } from "../storage/memory-budget.js";
 import { Shard, type ShardPlan } from "../visited/shard.js";
 import { Copier } from "./copier.js";
 import { affordableThreads, type Dismissal } from "./dismissal.js";
 import { HeapGaps } from "./heap-gaps.js";
+import type { WorkersOptions } from "./options.js";
 import { placeWorkers } from "./placement.js";
 import type { LoadedCode } from "./retained-states.js";
 import { recorderSetups } from "./step-log.js";
 import { type Cost, costsOf } from "./transition-costs.js";
 import { type Errand, errandKinds, LINK } from "./worker/errands.js";
-import { type Area, cell, own, type Plan, type Sizes } from "./worker/memory-map.js";
+import { type Area, cell, own, type Plan } from "./worker/memory-map.js";
 import type { RecorderSetup } from "./worker/step-recorder.js";
 import {
   FIRST_ERRAND,
@@ -45,30 +46,6 @@ const MIN_LINKING_WORKERS = 3;
 
 /** Milliseconds that each worker spent in each phase. */
 export type Profile = readonly Readonly<Record<Phase, number>>[];
-
-export interface WorkersOptions {
-  readonly workers: number;
-  readonly shards: number;
-  /** Without threads, this thread works alone. */
-  readonly threads?: Threads | undefined;
-  /** Defined if threads count against a memory limit. A checkpoint may need areas for more workers than that. */
-  readonly threadLimit?: { readonly count: number; readonly bytesEach: number } | undefined;
-  readonly dismissal?: Dismissal | undefined;
-  readonly growth?: TeamGrowth | undefined;
-  /** True if the search goes on from a checkpoint, perhaps with the last few states of a wide level. */
-  readonly isResumed?: boolean | undefined;
-  /** See `placeWorkers`. */
-  readonly heapStart?: number | undefined;
-  readonly disk?: Disk | undefined;
-  readonly sizes?: Sizes | undefined;
-  /** Bytes for the whole search, if they are bounded. */
-  readonly memory?: number | undefined;
-  /** See `PackedOptions`. */
-  readonly recordedAtoms?: readonly number[] | undefined;
-  readonly countsActions?: boolean | undefined;
-  /** The most bytes for the values of hosted code. */
-  readonly storeBytes?: number | undefined;
-}
 
 /**
  * The workers of a search, and the memory that they share. The first worker runs in this thread. The others start as
@@ -156,7 +133,7 @@ export class Workers {
     this.#givenThreads = threads;
     this.#isDiskShared = options.disk === undefined || options.disk.isShared === true;
     this.#dismissal = options.dismissal;
-    this.#isResumed = options.isResumed ?? false;
+    this.#isResumed = options.isResumed;
     this.#growth = options.growth ?? new TeamGrowth();
     this.#threadCount = Math.min(workers - 1, threadLimit?.count ?? workers);
     this.#bytesPerThread = threadLimit?.bytesEach;
