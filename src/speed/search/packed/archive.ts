@@ -24,9 +24,10 @@ const MIN_SAMPLE_BYTES = 2 ** 21;
 export class Archive {
   readonly keys: KeySet;
   readonly queue: FlatQueue;
+  readonly team: ArchiveTeam;
   readonly #workers: Workers;
   readonly #values: ValueHeap;
-  readonly #team: ArchiveTeam;
+
   readonly #batchBytes: number;
   readonly #budget: MemoryBudget;
 
@@ -43,7 +44,7 @@ export class Archive {
     this.keys = new KeySet(present(budget.disk), bytes, undefined, Math.max(plan.records, plan.batch));
     this.#budget = budget;
     this.queue = this.createQueue();
-    this.#team = new ArchiveTeam(workers, this.keys, this.queue, values.layout, batchBytes);
+    this.team = new ArchiveTeam(workers, this.keys, this.queue, values.layout, batchBytes);
   }
 
   /** Adds the packed state at an address to those visited. Returns true if it is new. */
@@ -51,30 +52,15 @@ export class Archive {
     return this.keys.add(this.#values.flattener.keyAt(address));
   }
 
-  /** See `ArchiveTeam.addKeys`. */
-  addBatch(): void {
-    this.#team.addKeys();
-  }
-
-  /** Adds the consecutive packed states at an address to the queue. */
-  append(address: number, count: number): void {
-    this.#team.append(address, count);
-  }
-
   /** Returns how many of these states of the queue a batch has memory for. */
   batchOf(first: number, count: number): number {
     return this.queue.countWithin(first, count, this.#batchBytes);
   }
 
-  /** Packs `count` states of the queue at an address. */
-  read(first: number, count: number, address: number): void {
-    this.#team.read(first, count, address);
-  }
-
   /** Packs one state of the queue, between two batches. */
   readRow(number: number, into: Uint8Array): void {
     const { area, worker } = this.#workers;
-    this.read(number, 1, area.stage);
+    this.team.read(number, 1, area.stage);
     into.set(worker.views.bytes.subarray(area.stage, area.stage + into.length));
   }
 
@@ -94,7 +80,7 @@ export class Archive {
     while (states.first < states.length) {
       const count = Math.min(plan.batch, states.length - states.first);
       states.read(states.first, worker.views.bytes.subarray(plan.states, plan.states + count * plan.state));
-      this.append(plan.states, count);
+      this.team.append(plan.states, count);
       states.dropBefore(states.first + count);
       relieveMemory([states]);
     }
@@ -112,11 +98,11 @@ export class Archive {
           worker.views.bytes.set(some, plan.states + filled);
           from += some.length;
           filled = (filled + some.length) % room;
-          if (filled === 0) this.#team.takeKeys(plan.states, plan.batch);
+          if (filled === 0) this.team.takeKeys(plan.states, plan.batch);
         }
       }
     }
-    this.#team.takeKeys(plan.states, filled / plan.state);
+    this.team.takeKeys(plan.states, filled / plan.state);
   }
 
   createQueue(): FlatQueue {

@@ -301,7 +301,7 @@ export class Batch {
   /** Looks up all successors in the visited set, and adds them. Returns how many are new: see `countNew`. */
   lookUp(): number | undefined {
     this.#workers.run("probe");
-    this.#foundStates.archive?.addBatch();
+    this.#foundStates.archive?.team.addKeys();
     return this.countNew();
   }
 

@@ -28,7 +28,7 @@ export class FoundStates {
   readonly predecessors: Predecessors;
   readonly #retainStates: boolean;
   readonly #chunks: Chunks;
-  /** A buffer for `Predecessors.appendWide`. */
+  /** A buffer for `Predecessors.wide`. */
   #pairs = new Uint32Array(0);
 
   /** @param state bytes of a packed state */
@@ -51,13 +51,13 @@ export class FoundStates {
     const { plan, worker } = workers;
     const { bytes } = worker.views;
     if (hasWideBranch || firstBranch > 0) this.#addWideBranches(workers, count, firstBranch);
-    this.archive?.append(plan.newStates, count);
+    this.archive?.team.append(plan.newStates, count);
     workers.copier.run((copy) => {
       if (this.archive === undefined)
         this.states.append(bytes.subarray(plan.newStates, plan.newStates + count * plan.state), copy);
       this.excluded?.append(bytes.subarray(plan.newExcluded, plan.newExcluded + count), copy);
       this.sleepSets?.append(bytes.subarray(plan.newSleepSets, plan.newSleepSets + count), copy);
-      this.predecessors.append(bytes.subarray(plan.predecessors, plan.predecessors + count * STEP), copy);
+      this.predecessors.rows.append(bytes.subarray(plan.predecessors, plan.predecessors + count * STEP), copy);
     });
   }
 
@@ -77,7 +77,7 @@ export class FoundStates {
       pairs[length++] = first + at;
       pairs[length++] = branch;
     }
-    this.predecessors.appendWide(new Uint8Array(pairs.buffer, 0, 4 * length));
+    this.predecessors.wide.append(new Uint8Array(pairs.buffer, 0, 4 * length));
   }
 
   /** The packed states, wherever they are. They can be read one at a time, between two batches. */
@@ -112,7 +112,7 @@ export class FoundStates {
 
   /** Copies `count` states from the number `first` on into the memory of the workers. */
   copyToBatch({ plan, worker, copier }: Workers, first: number, count: number): void {
-    this.archive?.read(first, count, plan.states);
+    this.archive?.team.read(first, count, plan.states);
     const { bytes } = worker.views;
     const states = bytes.subarray(plan.states, plan.states + count * plan.state);
     if (this.archive === undefined) copier.run((copy) => this.states.read(first, states, copy));

@@ -35,7 +35,7 @@ export class Instance {
   readonly views: MemoryViews;
   /** Undefined unless the code is hosted. */
   evaluator: HostEvaluator | undefined;
-  readonly #store: NodeStore | undefined;
+  readonly store: NodeStore | undefined;
   readonly #memory: Memory;
   readonly #module: WebAssembly.Module;
   readonly #imports: HostImports;
@@ -45,11 +45,10 @@ export class Instance {
   /** @param code is compiled once for all its instances */
   constructor(code: Uint8Array<ArrayBuffer>, memory: Memory, imports: HostImports = {}) {
     const { hosted } = imports;
-    this.#module = modules.get(code) ?? new WebAssembly.Module(code);
-    modules.set(code, this.#module);
+    this.#module = modules.getOrInsertComputed(code, () => new WebAssembly.Module(code));
     this.#imports = imports;
     const isHosted = hosted !== undefined && !hosted.isAsking;
-    this.#store = isHosted ? (hosted.store === undefined ? createStore() : reopen(hosted.store)) : undefined;
+    this.store = isHosted ? (hosted.store === undefined ? createStore() : reopen(hosted.store)) : undefined;
     this.#memory = memory;
     this.views = new MemoryViews(memory);
     this.restart();
@@ -58,7 +57,7 @@ export class Instance {
   /** Writes the data of the code again, and replaces its functions and its evaluator. */
   restart(): void {
     const { hosted, ...host } = this.#imports;
-    const [memory, store] = [this.#memory, this.#store];
+    const [memory, store] = [this.#memory, this.store];
     const own = { memory, function: (name: string) => this.function(name) };
     const evaluator = hosted && store && factoryOf(hosted)(hosted.data, { ...own, store });
     // Code that may ask imports the function even if it has no question.
@@ -94,18 +93,14 @@ export class Instance {
     return this.views.get(heap.next) >>> 0;
   }
 
-  get store(): NodeStore | undefined {
-    return this.#store;
-  }
-
   /** Bytes of the values of hosted code, which are outside the memory. */
   get storeBytes(): number {
-    return this.#store === undefined ? 0 : bytesIn(this.#store);
+    return this.store === undefined ? 0 : bytesIn(this.store);
   }
 
   /** Gives the heap a bucket for each node. Traps if there is no room. No other thread may use the heap meanwhile. */
   rehash(): void {
-    if (this.#store !== undefined) rehash(this.#store);
+    if (this.store !== undefined) rehash(this.store);
     if (this.#rehash === undefined) return;
     while (this.views.get(heap.count) > this.views.get(heap.mask) + 1) this.#rehash();
   }

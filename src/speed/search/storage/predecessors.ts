@@ -1,5 +1,5 @@
 import { leastEnough } from "../../../core/base/bounds.js";
-import { type Chunks, type Copy, Rows } from "./row-file.js";
+import { type Chunks, Rows } from "./row-file.js";
 
 /*
  * How each state was first reached, by state number: the predecessor, and the branch index there. A row has five bytes:
@@ -18,47 +18,29 @@ export const WIDE = 255;
 
 export class Predecessors {
   readonly rows: Rows;
-  readonly #wide: Rows;
+  /** The second list. Each row that ends in WIDE needs a pair of 32-bit numbers here. */
+  readonly wide: Rows;
   readonly #row = new Uint8Array(STEP);
-  readonly #words = new Uint32Array(2);
-  readonly #bytes = new Uint8Array(this.#words.buffer);
 
   constructor(chunks: Chunks) {
     this.rows = new Rows(STEP, { chunks, name: "predecessors" });
-    this.#wide = new Rows(8, { chunks, name: "branches" });
+    this.wide = new Rows(8, { chunks, name: "branches" });
   }
 
   get lists(): readonly Rows[] {
-    return [this.rows, this.#wide];
+    return [this.rows, this.wide];
   }
 
   get length(): number {
     return this.rows.length;
   }
 
-  /** Adds rows for the next states. Each of them that ends in WIDE needs `wide` or `appendWide`, in order. */
-  append(rows: Uint8Array, copy?: Copy): void {
-    this.rows.append(rows, copy);
-  }
-
-  /** Adds the branch index of a state whose row ends in WIDE. */
-  wide(state: number, branch: number): void {
-    this.#words[0] = state;
-    this.#words[1] = branch;
-    this.#wide.append(this.#bytes);
-  }
-
-  /** Like `wide`, for pairs of 32-bit numbers. */
-  appendWide(pairs: Uint8Array): void {
-    this.#wide.append(pairs);
-  }
-
   push(predecessor: number, branch: number): void {
     const row = this.#row;
     for (let at = 0; at < 4; at++) row[at] = predecessor >>> (8 * at);
     row[4] = Math.min(branch, WIDE);
-    if (branch >= WIDE) this.wide(this.length, branch);
-    this.append(row);
+    if (branch >= WIDE) this.wide.append(new Uint8Array(Uint32Array.of(this.length, branch).buffer));
+    this.rows.append(row);
   }
 
   /**
@@ -96,11 +78,11 @@ export class Predecessors {
   #wideOf(state: number): number {
     const pair = new Uint32Array(2);
     const bytes = new Uint8Array(pair.buffer);
-    const later = leastEnough(0, this.#wide.length, (at) => {
-      this.#wide.read(at, bytes);
+    const later = leastEnough(0, this.wide.length, (at) => {
+      this.wide.read(at, bytes);
       return (pair[0] ?? 0) > state;
     });
-    this.#wide.read(later - 1, bytes);
+    this.wide.read(later - 1, bytes);
     if (pair[0] !== state) throw new Error(`internal error: no branch index for state ${state}`);
     return pair[1] ?? 0;
   }

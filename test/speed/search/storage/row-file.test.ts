@@ -159,7 +159,7 @@ describe("predecessors", () => {
     predecessors.push(1, 254);
     predecessors.push(1, 255);
     predecessors.push(3, 70_000);
-    predecessors.append(Uint8Array.of(4, 0, 0, 0, 7));
+    predecessors.rows.append(Uint8Array.of(4, 0, 0, 0, 7));
     expect(predecessors.length).toBe(6);
     expect([0, 1, 2, 3, 4, 5].map((state) => predecessors.path(state))).toEqual([
       [0],
