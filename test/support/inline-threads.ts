@@ -1,5 +1,5 @@
 import { heap } from "../../src/speed/abi/heap-layout.js";
-import { GraphWorker } from "../../src/speed/search/graph/worker.js";
+import { graphThread } from "../../src/speed/search/graph/worker.js";
 import { inductionThread } from "../../src/speed/search/induction/worker.js";
 import { SearchWorker, searchThread } from "../../src/speed/search/packed/worker/worker.js";
 import { barrierCell, finishPhase, waitForPhase } from "../../src/speed/search/runtime/barrier.js";
@@ -13,8 +13,7 @@ function workerOf(setup: ThreadSetup, mail: Mail): RunPhase {
   if (setup.kind === "search") return searchThread(setup, mail);
   if (setup.kind === "induction") return inductionThread(setup);
   if (setup.kind === "walk") return walkThread(setup);
-  const worker = new GraphWorker(setup);
-  return worker.run.bind(worker);
+  return graphThread(setup);
 }
 
 const { run: runPhase } = Team.prototype;

@@ -1,5 +1,5 @@
 import { type EvaluatorFactory, provideEvaluator } from "../abi/hosted.js";
-import { GraphWorker, type GraphWorkerSetup } from "./graph/worker.js";
+import { type GraphWorkerSetup, graphThread } from "./graph/worker.js";
 import { type InductionThreadSetup, inductionThread } from "./induction/worker.js";
 import { type SearchThreadSetup, searchThread } from "./packed/worker/worker.js";
 import { joinTeam, type Mail, type RunPhase } from "./runtime/team.js";
@@ -31,10 +31,8 @@ function createWorker(setup: ThreadSetup, mail: Mail | undefined): RunPhase {
   switch (setup.kind) {
     case "search":
       return searchThread(setup, mail);
-    case "graph": {
-      const worker = new GraphWorker(setup);
-      return (phase, index, workers) => worker.run(phase, index, workers);
-    }
+    case "graph":
+      return graphThread(setup);
     case "induction":
       return inductionThread(setup);
     case "walk":

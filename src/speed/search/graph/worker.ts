@@ -1,7 +1,7 @@
 import { whileRunning } from "../../abi/heap-layout.js";
 import { type Memory, MemoryViews } from "../../wasm/memory.js";
 import type { LoadedCode } from "../packed/retained-states.js";
-import type { TaggedSetup } from "../runtime/team.js";
+import type { RunPhase, TaggedSetup } from "../runtime/team.js";
 import { GraphBlock } from "./batch.js";
 import { BLOCK, BRANCHES, type GraphCode, TRUTH_AREAS } from "./batch-code.js";
 import type { StateIndexShape } from "./index-code.js";
@@ -44,63 +44,51 @@ export function partOf(first: number, end: number, index: number, workers: numbe
   return [from(index), from(index + 1)];
 }
 
-export class GraphWorker {
-  readonly views: MemoryViews;
-  readonly #numbers: StateIndex;
-  readonly #block: GraphBlock;
-  readonly #heapViews: MemoryViews;
-  readonly #predicates: number;
-  readonly #edges: EdgeBuffer;
-
-  constructor(setup: GraphWorkerSetup) {
-    const { index, memory, block, outside, predicates, blocks, edges } = setup;
-    const { shape, memory: table } = setup.numbers;
-    const numbers = new StateIndex(shape, index, table);
-    const size = 8 * shape.words64;
-    const states = {
-      read: (row: number, into: Uint8Array): void =>
-        numbers.eachArea(row, row + into.length / size, (first, area) => into.set(area, (first - row) * size)),
-    };
-    const marks = { read: (row: number, into: Uint8Array): void => into.set(outside.subarray(row, row + into.length)) };
-    this.views = new MemoryViews(memory);
-    this.#heapViews = new MemoryViews(block.memory, { isPrefix: true });
-    this.#numbers = numbers;
-    this.#block = new GraphBlock({ states, excluded: outside.length > 0 ? marks : undefined }, block);
-    this.#predicates = predicates;
-    this.#edges = new EdgeBuffer(edges, blocks, predicates);
-  }
-
-  run(phase: number, index: number, workers: number): void {
-    const { views } = this;
-    const [first, end] = [views.get(phaseCell.first) >>> 0, views.get(phaseCell.end) >>> 0];
-    if (phase === graphPhases.insert) this.#numbers.insert(...partOf(first, end, index, workers), true);
-    else whileRunning(this.#heapViews, () => this.#expandAll(first, end, index));
-  }
-
-  /** Expands the worker's blocks. Stops at a block that only the first worker can expand. */
-  #expandAll(begin: number, end: number, index: number): void {
-    const blocks = this.views.get(phaseCell.blocks);
-    const first = begin + index * blocks * BLOCK;
-    this.#edges.clear();
-    this.#block.readActors();
-    for (let more = blocks, from = first; more > 0 && from < end; more--, from += BLOCK) {
-      const count = Math.min(BLOCK, end - from);
-      if (!this.#expand(from, count)) return;
-      this.#edges.add(this.#block, count);
-      if (this.#block.hasOwnHeap) this.#block.makeRoom();
-    }
-  }
+/** Returns the worker of a thread. */
+export function graphThread(setup: GraphWorkerSetup): RunPhase {
+  const { index, outside, predicates } = setup;
+  const { shape, memory: table } = setup.numbers;
+  const numbers = new StateIndex(shape, index, table);
+  const size = 8 * shape.words64;
+  const states = {
+    read: (row: number, into: Uint8Array): void =>
+      numbers.eachArea(row, row + into.length / size, (first, area) => into.set(area, (first - row) * size)),
+  };
+  const marks = { read: (row: number, into: Uint8Array): void => into.set(outside.subarray(row, row + into.length)) };
+  const views = new MemoryViews(setup.memory);
+  const heapViews = new MemoryViews(setup.block.memory, { isPrefix: true });
+  const block = new GraphBlock({ states, excluded: outside.length > 0 ? marks : undefined }, setup.block);
+  const edges = new EdgeBuffer(setup.edges, setup.blocks, predicates);
 
   /** Computes the steps of all `count` states, or returns false. */
-  #expand(first: number, count: number): boolean {
-    this.#block.load(first, count);
-    if (this.#block.expand(count) < count) return false;
-    const { states, count: targets } = this.#block.targets;
-    const numbers = this.#numbers.find(states, targets);
-    if (!this.#block.makeSteps(first, count, numbers, () => undefined)) return false;
-    for (let predicate = 0; predicate < this.#predicates; predicate++) this.#block.truths(predicate, count);
+  const expand = (first: number, count: number): boolean => {
+    block.load(first, count);
+    if (block.expand(count) < count) return false;
+    const { targets } = block;
+    if (!block.makeSteps(first, count, numbers.find(targets.states, targets.count), () => undefined)) return false;
+    for (let predicate = 0; predicate < predicates; predicate++) block.truths(predicate, count);
     return true;
-  }
+  };
+
+  /** Expands the worker's blocks. Stops at a block that only the first worker can expand. */
+  const expandAll = (begin: number, end: number, place: number): void => {
+    const blocks = views.get(phaseCell.blocks);
+    const first = begin + place * blocks * BLOCK;
+    edges.clear();
+    block.readActors();
+    for (let more = blocks, from = first; more > 0 && from < end; more--, from += BLOCK) {
+      const count = Math.min(BLOCK, end - from);
+      if (!expand(from, count)) return;
+      edges.add(block, count);
+      if (block.hasOwnHeap) block.makeRoom();
+    }
+  };
+
+  return (phase, place, workers) => {
+    const [first, end] = [views.get(phaseCell.first) >>> 0, views.get(phaseCell.end) >>> 0];
+    if (phase === graphPhases.insert) numbers.insert(...partOf(first, end, place, workers), true);
+    else whileRunning(heapViews, () => expandAll(first, end, place));
+  };
 }
 
 export type StepSource = Pick<GraphBlock, "ends" | "stepTargets" | "actors" | "latestTruths">;
