@@ -15,7 +15,7 @@ const results = new WeakMap<Expr, boolean>();
 
 /** True if evaluating the expression never fails. It may be false for some expressions that never fail. */
 export function isTotal(expr: Expr, program: Program): boolean {
-  return results.getOrInsertComputed(expr, () => new TotalityCheck(program).isTotal(expr, NO_POSITIONS));
+  return results.getOrInsertComputed(expr, () => isTotalAt(expr, NO_POSITIONS, program));
 }
 
 /** The same for a statement, without its nested blocks. */
@@ -42,110 +42,101 @@ export function isStatementTotal(statement: Statement, program: Program): boolea
   }
 }
 
-class TotalityCheck {
-  readonly #program: Program;
-
-  constructor(program: Program) {
-    this.#program = program;
+function isTotalAt(expr: Expr, positions: Positions, program: Program): boolean {
+  switch (expr.kind) {
+    case "quantifier":
+      return isTotalInside(expr.binders, expr.body, positions, program);
+    case "map":
+      if (!isWithinSizeLimit(expr, program)) return false;
+      return isTotalInside(expr.binders, expr.element, positions, program);
+    case "filter":
+      // A filter of an interval that is too large to be held may itself be too large.
+      if (!isTotalAt(expr.binder.set, positions, program)) return false;
+      return isTotalInside([expr.binder], expr.predicate, positions, program);
+    case "fold":
+      if (!isTotalAt(expr.initial, positions, program)) return false;
+      return isTotalInside([expr.binder], expr.body, positions, program);
+    case "function":
+      if (!hasAllKeys(expr)) return false;
+      return isTotalInside(expr.binders, expr.body, positions, program);
+    case "element":
+      return isPosition(expr.index, expr.target, positions) && isTotalAt(expr.target, positions, program);
+    default:
+      return isNodeTotal(expr, program) && childrenOf(expr).every((child) => isTotalAt(child, positions, program));
   }
+}
 
-  isTotal(expr: Expr, positions: Positions): boolean {
-    switch (expr.kind) {
-      case "quantifier":
-        return this.#isTotalInside(expr.binders, positions, (inside) => this.isTotal(expr.body, inside));
-      case "map":
-        if (!this.#isWithinSizeLimit(expr)) return false;
-        return this.#isTotalInside(expr.binders, positions, (inside) => this.isTotal(expr.element, inside));
-      case "filter":
-        // A filter of an interval that is too large to be held may itself be too large.
-        if (!this.isTotal(expr.binder.set, positions)) return false;
-        return this.#isTotalInside([expr.binder], positions, (inside) => this.isTotal(expr.predicate, inside));
-      case "fold":
-        if (!this.isTotal(expr.initial, positions)) return false;
-        return this.#isTotalInside([expr.binder], positions, (inside) => this.isTotal(expr.body, inside));
-      case "function":
-        if (!hasAllKeys(expr)) return false;
-        return this.#isTotalInside(expr.binders, positions, (inside) => this.isTotal(expr.body, inside));
-      case "element":
-        return this.#isPosition(expr.index, expr.target, positions) && this.isTotal(expr.target, positions);
-      default:
-        return this.#isNodeTotal(expr) && childrenOf(expr).every((child) => this.isTotal(child, positions));
+/** True if a set comprehension cannot have more elements than a set may have. */
+function isWithinSizeLimit({ binders, element }: Extract<Expr, { kind: "map" }>, program: Program): boolean {
+  if (isWithinType(element, program) && sizeOf(element.type) <= MAX_SET_SIZE) return true;
+  const sizes = binders.flatMap(({ patterns, set }) => patterns.map(() => maxSizeOf(set, program)));
+  return sizes.reduce((product, size) => product * size, 1) <= MAX_SET_SIZE;
+}
+
+function isTotalInside(binders: readonly Binder[], body: Expr, positions: Positions, program: Program): boolean {
+  let inside = positions;
+  for (const { set, patterns } of binders) {
+    // An interval that is only enumerated need not be held, however large it is.
+    const parts = set.kind === "interval" ? [set.low, set.high] : [set];
+    if (!parts.every((each) => isTotalAt(each, inside, program)) || set.type.kind !== "set") return false;
+    const { of } = set.type;
+    if (!patterns.every((pattern) => isIrrefutable(pattern, of))) return false;
+    const sequences = withPositions(set);
+    for (const pattern of patterns) {
+      if (pattern.kind === "binding") inside = new Map([...inside, [pattern.binding.number, sequences]]);
     }
   }
+  return isTotalAt(body, inside, program);
+}
 
-  /** True if a set comprehension cannot have more elements than a set may have. */
-  #isWithinSizeLimit({ binders, element }: Extract<Expr, { kind: "map" }>): boolean {
-    if (isWithinType(element, this.#program) && sizeOf(element.type) <= MAX_SET_SIZE) return true;
-    const sizes = binders.flatMap(({ patterns, set }) => patterns.map(() => maxSizeOf(set, this.#program)));
-    return sizes.reduce((product, size) => product * size, 1) <= MAX_SET_SIZE;
-  }
+/** Returns the sequences that have every element of a set of ints as a position. */
+function withPositions(set: Expr): readonly string[] {
+  if (set.kind === "builtin" && set.name === "domain") return set.arguments.map(structureOf);
+  if (set.kind !== "interval" || set.low.kind !== "literal" || Number(set.low.value) < 1) return [];
+  return sequencesNotShorterThan(set.high);
+}
 
-  #isTotalInside(binders: readonly Binder[], positions: Positions, body: (inside: Positions) => boolean): boolean {
-    let inside = positions;
-    for (const { set, patterns } of binders) {
-      // An interval that is only enumerated need not be held, however large it is.
-      const parts = set.kind === "interval" ? [set.low, set.high] : [set];
-      if (!parts.every((each) => this.isTotal(each, inside)) || set.type.kind !== "set") return false;
-      const { of } = set.type;
-      if (!patterns.every((pattern) => isIrrefutable(pattern, of))) return false;
-      const sequences = this.#withPositions(set);
-      for (const pattern of patterns) {
-        if (pattern.kind === "binding") inside = new Map([...inside, [pattern.binding.number, sequences]]);
-      }
-    }
-    return body(inside);
-  }
+/** Returns the sequences that have at least as many elements as an int says. */
+function sequencesNotShorterThan(length: Expr): readonly string[] {
+  if (length.kind !== "builtin") return [];
+  if (length.name === "len") return length.arguments.map(structureOf);
+  return length.name === "least" ? length.arguments.flatMap(sequencesNotShorterThan) : [];
+}
 
-  /** Returns the sequences that have every element of a set of ints as a position. */
-  #withPositions(set: Expr): readonly string[] {
-    if (set.kind === "builtin" && set.name === "domain") return set.arguments.map(structureOf);
-    if (set.kind !== "interval" || set.low.kind !== "literal" || Number(set.low.value) < 1) return [];
-    return this.#sequencesNotShorterThan(set.high);
-  }
+function isPosition(index: Expr, target: Expr, positions: Positions): boolean {
+  if (index.kind !== "binding") return false;
+  return positions.get(index.binding.number)?.includes(structureOf(target)) === true;
+}
 
-  /** Returns the sequences that have at least as many elements as an int says. */
-  #sequencesNotShorterThan(length: Expr): readonly string[] {
-    if (length.kind !== "builtin") return [];
-    if (length.name === "len") return length.arguments.map(structureOf);
-    return length.name === "least" ? length.arguments.flatMap((each) => this.#sequencesNotShorterThan(each)) : [];
-  }
-
-  #isPosition(index: Expr, target: Expr, positions: Positions): boolean {
-    if (index.kind !== "binding") return false;
-    return positions.get(index.binding.number)?.includes(structureOf(target)) === true;
-  }
-
-  #isNodeTotal(expr: Expr): boolean {
-    const program = this.#program;
-    switch (expr.kind) {
-      case "call":
-        return isTotal(present(program.model.definitions[expr.definition]).body, program);
-      case "builtin":
-        if (expr.name !== "powerset") return BUILTIN_TRAITS[expr.name].isTotal;
-        return Math.max(valuesIn(expr.type), 2 ** maxSizeOf(present(expr.arguments[0]), program)) <= MAX_SET_SIZE;
-      case "compare":
-        return !hasOption(expr.left.type) && !hasOption(expr.right.type);
-      case "negate":
-      case "arithmetic":
-        return absoluteBoundOf(expr, program) !== undefined;
-      case "interval":
-        return [expr.low, expr.high].every((end) => (absoluteBoundOf(end, program) ?? MAX_SET_SIZE) < MAX_SET_SIZE / 2);
-      case "domain":
-        return sizeOf(expr.of) <= MAX_SET_SIZE;
-      case "apply":
-        return isWithinType(expr.key, program) && hasKeys(expr.target, expr.key.type, program);
-      case "at":
-        if (expr.instance === undefined) return true;
-        return isWithinType(expr.instance, program) && hasMembers(expr.process, expr.instance.type, program);
-      case "check":
-        return isSupertype(expr.type, expr.operand.type) && isWithinType(expr.operand, program);
-      case "let":
-        return isIrrefutable(expr.pattern, expr.value.type);
-      case "entries":
-        return expr.entries.length === 0;
-      default:
-        return TOTAL_KINDS.has(expr.kind);
-    }
+function isNodeTotal(expr: Expr, program: Program): boolean {
+  switch (expr.kind) {
+    case "call":
+      return isTotal(present(program.model.definitions[expr.definition]).body, program);
+    case "builtin":
+      if (expr.name !== "powerset") return BUILTIN_TRAITS[expr.name].isTotal;
+      return Math.max(valuesIn(expr.type), 2 ** maxSizeOf(present(expr.arguments[0]), program)) <= MAX_SET_SIZE;
+    case "compare":
+      return !hasOption(expr.left.type) && !hasOption(expr.right.type);
+    case "negate":
+    case "arithmetic":
+      return absoluteBoundOf(expr, program) !== undefined;
+    case "interval":
+      return [expr.low, expr.high].every((end) => (absoluteBoundOf(end, program) ?? MAX_SET_SIZE) < MAX_SET_SIZE / 2);
+    case "domain":
+      return sizeOf(expr.of) <= MAX_SET_SIZE;
+    case "apply":
+      return isWithinType(expr.key, program) && hasKeys(expr.target, expr.key.type, program);
+    case "at":
+      if (expr.instance === undefined) return true;
+      return isWithinType(expr.instance, program) && hasMembers(expr.process, expr.instance.type, program);
+    case "check":
+      return isSupertype(expr.type, expr.operand.type) && isWithinType(expr.operand, program);
+    case "let":
+      return isIrrefutable(expr.pattern, expr.value.type);
+    case "entries":
+      return expr.entries.length === 0;
+    default:
+      return TOTAL_KINDS.has(expr.kind);
   }
 }
 
