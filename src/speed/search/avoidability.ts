@@ -15,7 +15,7 @@ import { isInConstraints } from "./traversal.js";
  * behind it are decided, and no loop leads through them.
  */
 
-export type Avoidable = (typeof VERDICTS)[number];
+export type Avoidable = "unknown" | "yes" | "open" | "no";
 
 /** The states, steps or errors to avoid. A missing predicate allows all. */
 export interface Forbidden<S> {
@@ -23,11 +23,6 @@ export interface Forbidden<S> {
   step?(before: S, after: S): boolean;
   error?(fault: Fault): boolean;
 }
-
-/** The verdict of a state is an index here. A state with 0 is not decided. */
-const VERDICTS = ["unknown", "yes", "open", "no"] as const;
-type Verdict = 0 | 1 | 2 | 3;
-const [UNKNOWN, YES, OPEN, NO] = [0, 1, 2, 3] as const;
 
 interface Visit {
   readonly number: number;
@@ -43,7 +38,7 @@ export class Avoidance<S> {
   readonly #forbidden: Forbidden<S>;
   readonly #maxStates: number;
   readonly #store: VisitedSet<S>;
-  readonly #verdicts: Verdict[] = [];
+  readonly #verdicts: Avoidable[] = [];
   readonly #path: Visit[] = [];
   readonly #onPath = new Set<number>();
 
@@ -57,27 +52,27 @@ export class Avoidance<S> {
 
   /** Returns the verdict so far. */
   of(state: S): Avoidable {
-    return VERDICTS[this.#verdict(this.#number(state))];
+    return this.#verdict(this.#number(state));
   }
 
   /** Decides a state, one search step per iteration. Decides nothing more once the limit is reached. */
   *advance(state: S): Generator<undefined, Avoidable> {
     const first = this.#number(state);
-    if (this.#verdict(first) === UNKNOWN) this.#enter(first);
+    if (this.#verdict(first) === "unknown") this.#enter(first);
     while (this.#path.length > 0 && this.#store.size <= this.#maxStates) {
       this.#follow();
       yield;
     }
-    this.#leaveAll(UNKNOWN);
-    return VERDICTS[this.#verdict(first)];
+    this.#leaveAll("unknown");
+    return this.#verdict(first);
   }
 
   #number(state: S): number {
     return this.#store.add(state, NOWHERE, 0);
   }
 
-  #verdict(number: number): Verdict {
-    return this.#verdicts[number] ?? UNKNOWN;
+  #verdict(number: number): Avoidable {
+    return this.#verdicts[number] ?? "unknown";
   }
 
   #follow(): void {
@@ -87,24 +82,24 @@ export class Avoidance<S> {
     if (next === undefined) {
       this.#path.pop();
       this.#onPath.delete(visit.number);
-      const verdict = visit.isOpen ? OPEN : NO;
+      const verdict = visit.isOpen ? "open" : "no";
       this.#verdicts[visit.number] = verdict;
       this.#applyVerdict(verdict);
       return;
     }
-    if (this.#onPath.has(next)) this.#leaveAll(YES);
-    else if (this.#verdict(next) === UNKNOWN) this.#enter(next);
+    if (this.#onPath.has(next)) this.#leaveAll("yes");
+    else if (this.#verdict(next) === "unknown") this.#enter(next);
     else this.#applyVerdict(this.#verdict(next));
   }
 
   /** Applies the verdict of a successor to the last state on the path. */
-  #applyVerdict(verdict: Verdict): void {
+  #applyVerdict(verdict: Avoidable): void {
     const visit = this.#path.at(-1);
-    if (verdict === YES) this.#leaveAll(YES);
-    else if (visit !== undefined) visit.isOpen ||= verdict === OPEN;
+    if (verdict === "yes") this.#leaveAll("yes");
+    else if (visit !== undefined) visit.isOpen ||= verdict === "open";
   }
 
-  #leaveAll(verdict: Verdict): void {
+  #leaveAll(verdict: Avoidable): void {
     for (const { number } of this.#path) this.#verdicts[number] = verdict;
     this.#path.length = 0;
     this.#onPath.clear();
@@ -113,11 +108,11 @@ export class Avoidance<S> {
   #enter(number: number): void {
     const state = this.#store.state(number);
     const next = this.#forbidden.state?.(state)
-      ? NO
+      ? "no"
       : isInConstraints(state, this.#system)
         ? this.#allowed(state)
-        : OPEN;
-    if (typeof next === "number") {
+        : "open";
+    if (typeof next === "string") {
       this.#verdicts[number] = next;
       this.#applyVerdict(next);
     } else {
@@ -127,14 +122,16 @@ export class Avoidance<S> {
   }
 
   /**
-   * Returns the successors by allowed steps that change something. Returns YES if a behaviour may end here: no step
+   * Returns the successors by allowed steps that change something. Returns "yes" if a behaviour may end here: no step
    * changes anything, and nothing is forbidden. Crashes do not count for that, because nothing forces them.
    */
-  #allowed(state: S): readonly number[] | typeof YES {
-    return this.#system.hasCrashes && this.#successorsOf(state, true) === YES ? YES : this.#successorsOf(state, false);
+  #allowed(state: S): readonly number[] | "yes" {
+    return this.#system.hasCrashes && this.#successorsOf(state, true) === "yes"
+      ? "yes"
+      : this.#successorsOf(state, false);
   }
 
-  #successorsOf(state: S, omitsCrashes: boolean): readonly number[] | typeof YES {
+  #successorsOf(state: S, omitsCrashes: boolean): readonly number[] | "yes" {
     const next = new Set<number>();
     let isEnd = true;
     this.#system.successors(state, {
@@ -150,6 +147,6 @@ export class Avoidance<S> {
         return true;
       },
     });
-    return isEnd ? YES : [...next];
+    return isEnd ? "yes" : [...next];
   }
 }
