@@ -2,6 +2,7 @@ import type { TimeSliced } from "../../../core/contracts/time-slices.js";
 import type { StateRows } from "../packed/retained-states.js";
 import { PAGE_BYTES } from "../storage/page-pool.js";
 import { Arena, Numbers } from "../storage/paged-list.js";
+import { wordsOf } from "../words.js";
 import type { StateNumbering } from "./state-index.js";
 
 /*
@@ -165,8 +166,4 @@ function mix(hash: number, word: number): number {
 /** Maps a hash to 0..count-1 by its high bits. */
 function scale(hash: number, count: number): number {
   return (((hash >>> 1) * count) / 2 ** 31) | 0;
-}
-
-function wordsOf(bytes: Uint8Array): Int32Array {
-  return new Int32Array(bytes.buffer, bytes.byteOffset, bytes.length / 4);
 }

@@ -5,6 +5,7 @@ import { LATE, type SlowPathAccess } from "../../abi/hosted.js";
 import { NOWHERE } from "../storage/predecessors.js";
 import type { Rows } from "../storage/row-file.js";
 import type { Shard } from "../visited/shard.js";
+import { isSameAt } from "../words.js";
 import type { Batch } from "./batch.js";
 import type { CountedActions } from "./counted-actions.js";
 import type { DelayedDuplicates } from "./delayed-duplicates.js";
@@ -232,8 +233,8 @@ export class SlowPath implements SlowPathAccess {
 
   #isSameState(one: number, other: number): boolean {
     const { plan, worker } = this.#context.workers;
-    const { bytes } = worker.views;
-    return bytes.subarray(one, one + plan.state).every((byte, at) => byte === bytes[other + at]);
+    const { words } = worker.views;
+    return isSameAt(words, one >>> 2, words, other >>> 2, plan.state >>> 2);
   }
 
   #reportSteps(from: number, record: number, verdicts: readonly StepVerdict[]): void {

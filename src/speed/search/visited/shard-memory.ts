@@ -1,7 +1,6 @@
 import type { Memory } from "../../wasm/memory.js";
+import { PAGE } from "../runtime/instance.js";
 import { cell } from "./memory-map.js";
-
-export const PAGE = 65536;
 
 /** The least bytes of a page of the system's memory. */
 const SYSTEM_PAGE = 4096;

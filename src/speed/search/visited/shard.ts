@@ -1,5 +1,5 @@
 import { copyRange, type Memory } from "../../wasm/memory.js";
-import { createTableMemory } from "../runtime/instance.js";
+import { createTableMemory, PAGE } from "../runtime/instance.js";
 import {
   asideBytes,
   bytesNeeded,
@@ -14,7 +14,7 @@ import {
 import { BUCKET, isInline, slotBytes } from "./hash-table.js";
 import { type Calls, instantiateKernel } from "./kernel.js";
 import { BATCH, cell, NOTES, NOTES_BYTES, tableAfter } from "./memory-map.js";
-import { PAGE, PAGES, ShardMemory } from "./shard-memory.js";
+import { PAGES, ShardMemory } from "./shard-memory.js";
 
 export interface ShardPlan {
   readonly words64: number;

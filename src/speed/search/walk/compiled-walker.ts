@@ -11,6 +11,7 @@ import type { Nodes } from "../../abi/stored-layout.js";
 import { copyRange, type Memory } from "../../wasm/memory.js";
 import { FlatState } from "../runtime/flat-state.js";
 import { clearMemory, createMemory, type ExportedFunction, Instance } from "../runtime/instance.js";
+import { isSameAt } from "../words.js";
 import { DrawnActions } from "./drawn-actions.js";
 import { InitialStates } from "./initial-states.js";
 import { type Ending, markReached, type Walker } from "./random-walk.js";
@@ -164,9 +165,7 @@ export class CompiledWalker implements Walker {
     const { current, state } = this.code.plan;
     const successor = this.#addressOf(branch);
     const { words } = this.#loaded.instance.views;
-    for (let at = 0; at < state; at += 4)
-      if (words[(successor + at) >>> 2] !== words[(current + at) >>> 2]) return false;
-    return true;
+    return isSameAt(words, successor >>> 2, words, current >>> 2, state >>> 2);
   }
 
   check(branch: number): boolean {

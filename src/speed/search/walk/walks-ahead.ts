@@ -70,9 +70,9 @@ export function walkThread({ code, settings, log, memory }: WalkThreadSetup): Ru
   let walk: Walk | undefined;
   const append = ({ start, draws, work, actions }: Walk, ending: Ending, index: number, workers: number): void => {
     const key = walker.violations.join();
-    numbers.getOrInsert(key, numbers.size * workers + index);
+    const violations = numbers.getOrInsert(key, numbers.size * workers + index);
     const count = log[head.count] ?? 0;
-    log.set([start, draws, endings.indexOf(ending), numbers.get(key) ?? 0, work], head.length + count * width);
+    log.set([start, draws, endings.indexOf(ending), violations, work], head.length + count * width);
     if (actions !== undefined) log.set(actions.cells, head.length + count * width + entry.length);
     if (walker.reached !== undefined) reachedIn(log, count, code.reachables).set(walker.reached);
     log[head.count] = count + 1;

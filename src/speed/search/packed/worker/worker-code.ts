@@ -5,6 +5,7 @@ import { type DefinedFunction, importedMemory, Module } from "../../../wasm/modu
 import { MaskedCache } from "../../caches/masked-cache.js";
 import { CACHE_BYTES, type Expansion, TransitionCache } from "../../caches/transition-cache.js";
 import { MAX_PAGES } from "../../runtime/instance.js";
+import { STEP, WIDE } from "../../storage/predecessors.js";
 import { copyWords, inMemory, mixOf, partOf } from "../../visited/hash.js";
 import { stopAtCeiling } from "./ceiling.js";
 import { branchIndexOf, HOST_SIGNATURE, sleepSetCells, writeHostFunctions } from "./emit.js";
@@ -175,9 +176,6 @@ function skipExcluded(code: Code, at: Local, { constraints, excluded }: Plan, do
   if (constraints > 0) code.get(at).memory("i32.load8_u", excluded).brIf(done);
 }
 
-/** The last byte of a row of predecessors if the branch index does not fit. */
-const WIDE = 255;
-
 /**
  * Writes `acceptBlock(block, before)`. It numbers the new states of a block in the order of the search, and evaluates
  * their predicates. `before` accepted states precede those of the first block.
@@ -215,13 +213,13 @@ function acceptRecord(
   const branch = code.local("i32");
   code.get(at).elementAddress(plan.state, plan.newStates).set(row);
   copyWords(code, row, record, plan.words64);
-  code.get(at).i32(5).op("i32.mul");
+  code.get(at).i32(STEP).op("i32.mul");
   predecessorOf(code, record, plan).i32(0).memory("i32.load", cell.first).op("i32.add");
   code.memory("i32.store", plan.predecessors);
   branchIndexOf(code, record, plan).set(branch);
   if (plan.hasSleepSets)
     code.get(at).get(record).memory("i32.load8_u", plan.state).memory("i32.store8", plan.newSleepSets);
-  code.get(at).i32(5).op("i32.mul").min(branch, WIDE);
+  code.get(at).i32(STEP).op("i32.mul").min(branch, WIDE);
   code.memory("i32.store8", plan.predecessors + 4);
   code
     .get(branch)
