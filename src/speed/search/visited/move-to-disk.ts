@@ -28,23 +28,9 @@ function writeTake(code: Code<["i32", "i32"]>, words64: number): void {
   const slots = slotsOf(code, words64);
   const walk = loadLocal(code, cell.walk);
   const table = loadLocal(code, cell.tableEnd);
-  const to = code.local("i32");
-  const end = code.local("i32");
-  const wanted = (): Code => {
-    code.get(all);
-    return code.if(
-      "i32",
-      () => code.i32(1),
-      () => isUnmarked(code, walk, words64),
-    );
-  };
-  code
-    .i32(BATCH)
-    .tee(to)
-    .get(count)
-    .i32(8 * words64)
-    .op("i32.mul", "i32.add")
-    .set(end);
+  const [to, end] = rangeInBatch(code, count, 8 * words64);
+  const wanted = (): Code => code.get(all).orElse(() => isUnmarked(code, walk, words64));
+
   code.repeat((out) => {
     code.get(walk).get(table).op("i32.eq").get(to).get(end).op("i32.eq", "i32.or").brIf(out);
     slots.isFree(walk).if("i32", () => code.i32(0), wanted);
@@ -114,6 +100,13 @@ function filterOf(code: Code) {
   return { bytes, locate };
 }
 
+/** Returns new locals with the start and the end of the first `count` states in the batch area. */
+function rangeInBatch(code: Code, count: Local, stride: number): readonly [Local, Local] {
+  const [at, end] = code.locals("i32", "i32");
+  code.i32(BATCH).tee(at).get(count).i32(stride).op("i32.mul", "i32.add").set(end);
+  return [at, end];
+}
+
 /** Emits a loop over the first `count` states in the batch area, `stride` bytes apart. */
 function eachHash(
   code: Code<["i32"]>,
@@ -122,8 +115,8 @@ function eachHash(
   body: (hashed: Local, at: Local) => void,
 ): void {
   const [count] = code.parameters;
-  const [at, end, hashed] = code.locals("i32", "i32", "i64");
-  code.i32(BATCH).tee(at).get(count).i32(stride).op("i32.mul", "i32.add").set(end);
+  const [at, end] = rangeInBatch(code, count, stride);
+  const hashed = code.local("i64");
   code.forStep(at, at, end, stride, () => {
     hash(code, at, words64);
     code.set(hashed);

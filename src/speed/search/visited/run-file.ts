@@ -1,5 +1,6 @@
 import { present } from "../../../core/base/present.js";
 import type { DiskFile, OpenFile, SharedFile } from "../storage/disk.js";
+import { isSameAt, wordsOf } from "../words.js";
 import type { Range, Shard, TakenStates } from "./shard.js";
 
 /** All runs of a shard, one after another in a file. Any thread can use them, one at a time. */
@@ -156,12 +157,7 @@ function isNoted(notes: Uint8Array, { least, greatest }: Range): boolean {
 }
 
 function isAmong(state: Uint8Array, states: Uint8Array, keyWords: number): boolean {
-  const wanted = new Uint32Array(state.buffer, state.byteOffset, state.length / 4);
-  const words = new Uint32Array(states.buffer, states.byteOffset, states.length / 4);
-  for (let at = 0; at < words.length; at += wanted.length) {
-    let same = 0;
-    while (same < keyWords && words[at + same] === wanted[same]) same += 1;
-    if (same === keyWords) return true;
-  }
+  const [wanted, words] = [wordsOf(state), wordsOf(states)];
+  for (let at = 0; at < words.length; at += wanted.length) if (isSameAt(words, at, wanted, 0, keyWords)) return true;
   return false;
 }
