@@ -1,7 +1,6 @@
 import { FlatReader } from "../../../abi/flat-form.js";
 import type { StoredLayout } from "../../../abi/stored-layout.js";
 import { KeyAdder, type SharedKeys } from "../../archive/key-adder.js";
-import type { Flattener } from "../../runtime/flattener.js";
 import type { OpenFile } from "../../storage/disk.js";
 import type { RunPart } from "./errands.js";
 import type { SearchWorker } from "./worker.js";
@@ -54,56 +53,36 @@ interface Block {
 }
 
 export function prepareArchiveErrand(errand: ArchiveErrand, worker: SearchWorker, open: OpenFile): RunPart {
-  const converter = new Converter(errand, worker, open);
-  return (part) => {
-    worker.instance.seeGrowth();
-    if (errand.kind === "addKeys") converter.addKeys(part);
-    else converter[errand.kind](converter.blockAt(part));
-  };
-}
+  const { plan, views } = worker;
+  const { job: cells, ranges, offsets, bytes } = errand.exchange;
+  const flattener = worker.flattenerFor(errand.layout);
+  const adder = new KeyAdder(errand.keys, open);
+  const reader = new FlatReader();
+  reader.bytes = bytes;
 
-class Converter {
-  readonly #worker: SearchWorker;
-  readonly #exchange: Exchange;
-  readonly #flattener: Flattener;
-  readonly #adder: KeyAdder;
-  readonly #reader = new FlatReader();
-  readonly #width: number;
-
-  constructor({ layout, exchange, keys }: ArchiveErrand, worker: SearchWorker, open: OpenFile) {
-    this.#worker = worker;
-    this.#exchange = exchange;
-    this.#flattener = worker.flattenerFor(layout);
-    this.#adder = new KeyAdder(keys, open);
-    this.#reader.bytes = exchange.bytes;
-    this.#width = worker.plan.state;
-  }
-
-  blockAt(part: number): Block {
-    const cells = this.#exchange.job;
+  const blockAt = (part: number): Block => {
     const size = cells[job.block] as number;
     const first = part * size;
-    const address = (cells[job.address] as number) + first * this.#width;
+    const address = (cells[job.address] as number) + first * plan.state;
     return { part, first, address, count: Math.min(size, (cells[job.count] as number) - first) };
-  }
+  };
 
-  pack({ part, address, count }: Block): void {
-    const { form } = this.#flattener;
+  const pack = ({ part, address, count }: Block): void => {
+    const { form } = flattener;
     // A form leaves out the padding.
-    this.#worker.views.words.fill(0, address >>> 2, (address + count * this.#width) >>> 2);
-    this.#reader.at = this.#exchange.ranges[2 * part] as number;
-    for (let at = 0; at < count; at++) form.read(this.#reader, address + at * this.#width);
-  }
+    views.words.fill(0, address >>> 2, (address + count * plan.state) >>> 2);
+    reader.at = ranges[2 * part] as number;
+    for (let at = 0; at < count; at++) form.read(reader, address + at * plan.state);
+  };
 
-  flatten({ part, first, address, count }: Block): void {
-    const { form, writer } = this.#flattener;
-    const { job: cells, ranges, offsets, bytes } = this.#exchange;
+  const flatten = ({ part, first, address, count }: Block): void => {
+    const { form, writer } = flattener;
     ranges[2 * part] = NO_ROOM;
     if ((cells[job.used] as number) > bytes.length) return;
     writer.length = 0;
     for (let at = 0; at < count; at++) {
       offsets[first + at] = writer.length;
-      form.write(address + at * this.#width, writer);
+      form.write(address + at * plan.state, writer);
       if (writer.length > BLOCK_SHARE * bytes.length) return;
     }
     // V8 copies shared memory by words only if it is aligned.
@@ -112,30 +91,34 @@ class Converter {
     bytes.set(writer.bytes.subarray(0, writer.length), start);
     ranges[2 * part] = start;
     ranges[2 * part + 1] = start + writer.length;
-  }
+  };
 
-  takeKeys({ address, count }: Block): void {
-    for (let at = 0; at < count; at++) this.#adder.addNew(this.#flattener.keyAt(address + at * this.#width));
-    this.#adder.flush();
-  }
+  const takeKeys = ({ address, count }: Block): void => {
+    for (let at = 0; at < count; at++) adder.addNew(flattener.keyAt(address + at * plan.state));
+    adder.flush();
+  };
 
   /** Equal keys of a batch have met in one shard, so its new records all differ, as the adder needs. */
-  addKeys(shard: number): void {
-    const worker = this.#worker;
-    const { plan, views } = worker;
+  const addKeys = (shard: number): void => {
     const { words } = views;
     const count = views.get(plan.newCounts + 4 * shard);
     if (count <= 0) return;
     const first = worker.newRecordsOf(shard);
     let kept = first;
     for (let record = first; record < first + count * plan.record; record += plan.record) {
-      if (!this.#adder.add(this.#flattener.keyAt(record))) continue;
+      if (!adder.add(flattener.keyAt(record))) continue;
       for (let at = 0; kept < record && at < plan.record; at += 4)
         words[(kept + at) >>> 2] = words[(record + at) >>> 2] as number;
       kept += plan.record;
     }
-    this.#adder.flush();
+    adder.flush();
     views.put(plan.newCounts + 4 * shard, (kept - first) / plan.record);
     worker.call.put(first, kept, shard);
-  }
+  };
+
+  return (part) => {
+    worker.instance.seeGrowth();
+    if (errand.kind === "addKeys") addKeys(part);
+    else ({ pack, flatten, takeKeys })[errand.kind](blockAt(part));
+  };
 }
