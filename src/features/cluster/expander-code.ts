@@ -104,7 +104,7 @@ export function expanderCode(model: CompiledModel): ExpanderCode {
   const search = module.function({ parameters: ["i32", "i32", "i32"], results: ["i32"] }, "search");
   writeSearch(search.code, plan, emitted, verdict);
   const { initial, end, heap, hosted } = emitted;
-  for (const [name, callee] of Object.entries({ initial, ...heap })) module.export(name, callee);
+  module.exportAll({ initial, ...heap });
   return { plan, emitted, code: module.encode(), end, hasHeap: heap !== undefined, hosted };
 }
 

@@ -83,8 +83,7 @@ export function compileInduction(program: Program, choices: ExprChoices): Induct
   const truths = context.storeWords(new Uint32Array(sizes.length + 1).fill(TRUE));
   const search: Search = { context, choices, state, range, truths, checkSteps, tables: new Map() };
   sizes.reduceRight<Callee | undefined>((visitNext, _, at) => writeVisit(at, visitNext, search), undefined);
-  const heap = context.heap.functions;
-  if (heap !== undefined) module.export("rehash", heap.rehash);
+  module.exportAll({ rehash: context.heap.functions?.rehash });
   return { module: module.encode(), range, end: context.end, sizes };
 }
 

@@ -47,7 +47,7 @@ export function compileExpression(
   given: readonly { readonly binding: Binding; readonly type: Type }[],
   program: Program,
 ): ExpressionCode {
-  const module = new Module({ module: "env", name: "memory", minimum: 1, maximum: undefined, shared: false });
+  const module = new Module();
   const unused = module.function({ parameters: [], results: [] });
   const layout = layoutOf(program);
   const target = { module, host: { emit: unused, fault: unused, verdict: unused }, base: BASE };
@@ -57,8 +57,7 @@ export function compileExpression(
   const { length } = program.model.sites;
   const counters = { evaluated: allocate(length).address, witnessed: allocate(length).address };
   const [before, after] = [allocate(frameWordsOf(layout)), allocate(frameWordsOf(layout))];
-  module.export("intern", defineIntern(context));
-  if (context.heap.functions !== undefined) module.export("rehash", context.heap.functions.rehash);
+  module.exportAll({ intern: defineIntern(context), rehash: context.heap.functions?.rehash });
 
   const { code } = context.function([], ["i32"], "evaluate");
   const f = new FunctionContext(context, code, counters);

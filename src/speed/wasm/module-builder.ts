@@ -83,6 +83,11 @@ export class Module {
     this.#exports.push({ name, callee });
   }
 
+  /** Exports those of the functions that exist. */
+  exportAll(callees: Readonly<Record<string, Callee | undefined>>): void {
+    for (const [name, callee] of Object.entries(callees)) if (callee !== undefined) this.export(name, callee);
+  }
+
   /** Sets the initial contents of memory from an address on. */
   data(address: number, bytes: Uint8Array): void {
     this.#data.push({ address, bytes });

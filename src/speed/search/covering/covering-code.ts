@@ -29,8 +29,7 @@ export function loadCoveringCode(
   };
   const emitted = model.write({ module, host, base: CURRENT + 8 * Math.ceil(model.words / 2 + 1) });
   const { initial, expand, checkState, mayTerminate, heap, end } = emitted;
-  for (const [name, callee] of Object.entries({ initial, expand, checkState, mayTerminate, ...heap }))
-    module.export(name, callee);
+  module.exportAll({ initial, expand, checkState, mayTerminate, ...heap });
   const memory = createMemory({ end, hasHeap: heap !== undefined });
   return { instance: new Instance(module.encode(), memory, imports), emitted };
 }

@@ -60,9 +60,8 @@ export function mappedStepsCode(
   code.i32(skipped).get(before).memory("i32.store");
   code.get(number).call(written.expand);
   code.i32(next).memory("i32.load").i32(steps).op("i32.sub").i32(STEP).op("i32.div_u");
-  module.export("rehash", present(written.heap).rehash);
-  module.export("intern", present(written.heap).intern);
-  module.export("mapOne", written.map);
+  const { rehash, intern } = present(written.heap);
+  module.exportAll({ rehash, intern, mapOne: written.map });
   for (const [at, truth] of written.conditions.entries()) module.export(`condition${at}`, truth);
   const { permutation, layout } = written;
   const mapped = skipped + 4;

@@ -109,8 +109,7 @@ export function walkCode(
   const emitted = model.write(target);
   const { initial, expand, checkState, mayTerminate, hasCrashes, end, heap, hosted, errorLocation } = emitted;
   const truths = Object.fromEntries(emitted.atoms?.map((truth, at) => [`atom${at}`, truth]) ?? []);
-  for (const [name, callee] of Object.entries({ initial, expand, checkState, mayTerminate, ...heap, ...truths }))
-    module.export(name, callee);
+  module.exportAll({ initial, expand, checkState, mayTerminate, ...heap, ...truths });
   const hasHeap = heap !== undefined;
   const { reachables } = model;
   const hasFlatForm = !hasHiddenNodes;

@@ -83,12 +83,7 @@ export function workerCode(model: CompiledModel, plan: Plan, start: number): Wor
   writePutRecords(module.function(three, "put"), plan);
   writeAcceptBlock(module.function(two, "acceptBlock"), plan, area, written);
   writeShardOf(module.function(counted, "shardOf"), plan);
-  for (const [name, callee] of Object.entries({ initial, expand, checkState, mayTerminate }))
-    module.export(name, callee);
-  if (heap !== undefined) {
-    module.export("rehash", heap.rehash);
-    module.export("intern", heap.intern);
-  }
+  module.exportAll({ initial, expand, checkState, mayTerminate, rehash: heap?.rehash, intern: heap?.intern });
   return { ...addresses, end: checked.end, code: module.encode(), area, hasHeap };
 }
 
