@@ -31,11 +31,7 @@ export function emitLabelledSteps(
   defineRepresentative(context, symmetry, label + 4 * order);
 
   const [state, transition] = emit.code.parameters;
-  emit.code
-    .i32(label)
-    .i32(actors.cell)
-    .memory("i32.load")
-    .memory("i32.store", 4 * labelWords.actor);
+  emit.code.copyWord(actors.cell, 0, label, 4 * labelWords.actor);
   emit.code.i32(node).i32(label).i32(words).call(defineIntern(context)).memory("i32.store");
   emit.code.get(state).get(transition).call(target.host.emit);
 

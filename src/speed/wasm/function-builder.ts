@@ -285,6 +285,11 @@ export class Code<Parameters extends readonly ValueType[] = readonly ValueType[]
     return this.i32(address).i32(address).memory("i32.load").i32(amount).op("i32.add").memory("i32.store");
   }
 
+  /** Copies the 32-bit word at an address and offset to another address and offset. */
+  copyWord(from: number | Local, fromOffset: number, to: number | Local, toOffset = 0): this {
+    return this.push(to).push(from).memory("i32.load", fromOffset).memory("i32.store", toOffset);
+  }
+
   /** Pushes the lesser of two unsigned numbers (i32). */
   min(one: number | Local, other: number | Local): this {
     return this.push(one).push(other).push(one).push(other).op("i32.lt_u", "select");

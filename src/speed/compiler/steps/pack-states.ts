@@ -47,11 +47,7 @@ export function unpackSource(state: Local, f: FunctionContext): void {
   const { code, context } = f;
   unpackState(state, f.frames.at(0), f);
   context.layout.chunks.forEach((_, at) => {
-    code
-      .i32(sourceNodesOf(context) + 4 * at)
-      .get(state)
-      .memory("i32.load", 4 * at)
-      .memory("i32.store");
+    code.copyWord(state, 4 * at, sourceNodesOf(context) + 4 * at);
   });
 }
 

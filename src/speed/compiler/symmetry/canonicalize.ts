@@ -132,12 +132,7 @@ export function defineRepresentative(
 function storeOrders(orderings: readonly Ordering[], into: number | undefined, { code }: FunctionContext): void {
   if (into === undefined) return;
   const cells = orderings.flatMap(({ type, order }) => Array.from({ length: type.size }, (_, at) => order + 4 * at));
-  for (const [at, cell] of cells.entries())
-    code
-      .i32(into)
-      .i32(cell)
-      .memory("i32.load")
-      .memory("i32.store", 4 * at);
+  for (const [at, cell] of cells.entries()) code.copyWord(cell, 0, into, 4 * at);
 }
 
 function callForType({ marks, order, type }: Ordering, callee: DefinedFunction, { code }: FunctionContext): void {

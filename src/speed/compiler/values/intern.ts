@@ -207,7 +207,7 @@ function defineRehash(context: ModuleContext): DefinedFunction {
         code.get(node).i32(NODE_HEADER).op("i32.add").set(address);
         pushBucketOfWords(code, address, words);
         code.set(address);
-        code.get(node).get(address).memory("i32.load").memory("i32.store");
+        code.copyWord(address, 0, node);
         code.get(address).get(node).memory("i32.store");
         code.get(next).set(node);
       });

@@ -201,7 +201,7 @@ function freeFrom(code: Code, from: Local): void {
       code.get(link).memory("i32.load").tee(link).op("i32.eqz");
       code.if("none", () => code.op("unreachable"));
     });
-    code.get(link).get(node).memory("i32.load").memory("i32.store");
+    code.copyWord(node, 0, link);
     code.i32(heap.count).i32(heap.count).memory("i32.load").i32(1).op("i32.sub").memory("i32.store");
     code.get(words).elementAddress(4, address).set(node);
   });

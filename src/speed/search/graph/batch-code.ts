@@ -252,7 +252,7 @@ function writeBranches(code: Code, count: Local, plan: BlockPlan): void {
     code.get(entry).get(last).get(isNew).op("i64.extend_i32_u", "i64.add").tee(last);
     code.get(target).get(isNew).op("select").tee(target).memory("i64.store", state);
     code.get(at).elementAddress(BRANCH, plan.out).tee(to);
-    inBlock(target).memory("i32.store").get(to).get(record).memory("i32.load", state).memory("i32.store", 4);
+    inBlock(target).memory("i32.store").copyWord(record, state, to, 4);
     code.add(record, state + 8);
   });
   code.i32(counter).get(last).memory("i64.store").i32(plan.found);

@@ -134,11 +134,7 @@ function storeKey(code: Code, record: Local, branch: Local, { hasSleepSets, stat
   if (hasSleepSets)
     code.i32(SLEEP_SET_BITS).op("i32.shl").i32(start).memory("i32.load", own.successorSleepSet).op("i32.add");
   code.memory("i32.store", state);
-  code
-    .get(record)
-    .i32(start)
-    .memory("i32.load", own.key + 4)
-    .memory("i32.store", state + 4);
+  code.copyWord(start, own.key + 4, record, state + 4);
 }
 
 /** Like `nextKey`, for the low half. Sleep sets store this half alone, and a load of both would wait for the cache. */
