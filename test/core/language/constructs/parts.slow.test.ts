@@ -41,8 +41,8 @@ const PLACES = /^(span|\w+Spans?|source|tree|line|file|seconds|elapsed|start|end
 function withoutPlaces(value: unknown): unknown {
   const keep = (key: string, part: unknown) => {
     if (PLACES.test(key)) return undefined;
-    // The spans of instants have places as their keys.
-    return part instanceof Map ? [...(key === "spans" ? part.values() : part)] : part;
+    // The spans and the ages of instants have places as their keys.
+    return part instanceof Map ? [...(key === "spans" || key === "ages" ? part.values() : part)] : part;
   };
   return JSON.parse(JSON.stringify(value, keep));
 }
