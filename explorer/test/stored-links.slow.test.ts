@@ -92,6 +92,7 @@ const releases = [
   "ce4a41b9",
   "aa419f5a",
   "4034bb3c",
+  "f5db1740",
   "game-ends",
   "shown-values",
 ];

@@ -24,6 +24,7 @@ it("there is a release to compare with", () => {
       "ce4a41b9",
       "aa419f5a",
       "4034bb3c",
+      "f5db1740",
     ]),
   );
 });

@@ -199,6 +199,21 @@ it.each([
   expect(everystep(["trace", join(here, `bits-and-endless/runs/${name}.run`)]).stdout).toContain(text);
 });
 
+describe("the release f5db1740", () => {
+  it.each([
+    ["bounded", "holds within the bounds of the model"],
+    ["continuous_time", "holds in continuous time"],
+    ["half_ticks", "holds in whole and half ticks"],
+    ["one_clock", "holds within ticks"],
+    ["between_ticks", "With ticks of half the length"],
+    ["thirds", "With ticks of 1/3 of the length"],
+    ["bits", "word := 0b01011"],
+    ["values", "N = 3"],
+  ])("has a run %s that says `%s`", (name, text) => {
+    expect(everystep(["trace", join(here, `f5db1740/runs/${name}.run`)]).stdout).toContain(text);
+  });
+});
+
 describe.each(folders.filter((name) => name !== LATEST))("what is stored in %s", testStoredFiles);
 
 it("a checkpoint of c39dd7a with wrong representatives says that the search starts again, and ends with the right count", () => {

@@ -9,7 +9,7 @@ import { traceInProcess } from "./trace-in-process.js";
 /* Opens what each release has stored, with today's command: README.md says what a release's folder holds. */
 
 /** The gate opens the files of this release. */
-export const LATEST = "4034bb3c";
+export const LATEST = "f5db1740";
 
 export const here = join(root, "test/stored");
 /** The folders with runs or checkpoints. */
