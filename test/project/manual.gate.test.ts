@@ -1,11 +1,15 @@
-import { posix } from "node:path";
+import { execFileSync } from "node:child_process";
+import { join, posix } from "node:path";
 import { describe, expect, it } from "vitest";
 import { picturesOf } from "../../scripts/manual/blocks.mjs";
 import { declaredModels } from "../../src/core/language/syntax/declared-models.js";
 import { declaredRuns } from "../../src/core/language/syntax/declared-runs.js";
 import { placeOf, readContents } from "../../website/manual/contents.js";
+import { root } from "../support/command.js";
 import { projectFiles } from "../support/files.js";
 import { linksOf, read, readProse } from "./pages.js";
+
+const CHART = "docs/pictures/speed.svg";
 
 /** Returns the anchors that GitHub gives to the headings of a page. */
 function anchorsOf(page: string): string[] {
@@ -139,7 +143,14 @@ describe("the manual", () => {
     const drawn = pages.flatMap((page) => picturesOf(read(page)).map(({ path }) => posix.join(page, "..", path)));
     const shown = pages.flatMap(linksOf).map(({ path }) => path);
     const pictures = files.filter((path) => /^docs\/.*\.(svg|png|webp)$/.test(path));
-    expect(pictures.filter((path) => !(path.endsWith(".svg") ? drawn : shown).includes(path))).toEqual([]);
+    const hasCommand = (path: string): boolean => path.endsWith(".svg") && path !== CHART;
+    expect(pictures.filter((path) => !(hasCommand(path) ? drawn : shown).includes(path))).toEqual([]);
+  });
+
+  it("has the chart of its figures on speed", () => {
+    const chart = execFileSync(process.execPath, [join(root, "bench/chart.mjs")], { encoding: "utf8" });
+    expect(chart.trim()).toBe(read(CHART).trim());
+    expect(chart).toMatch(/>Everystep<.*\n<rect .* width="[1-9]\d*"/);
   });
 
   it.each(["dijkstra", "bakery", "clocks", "generals"])("teaches %s with code, an exercise and a lecture", (name) => {
