@@ -5,6 +5,8 @@ export interface Inspection {
   readonly arrows: readonly { readonly label: string; readonly from: number; readonly to: number }[];
   /** Without white space. */
   readonly rows: readonly string[];
+  /** The number of events that lie wholly beneath the next one. They are in no flaw. */
+  readonly covered: number;
 }
 
 /** A plain copy of a `DOMRect`, whose getters are too slow for comparing all pairs. */
@@ -35,8 +37,12 @@ export function inspectDiagram(root: Element): Inspection {
 
   const events = all(".event").map((element) => ({ element, box: boxOf(element) }));
   const grounds = all(".arrow rect, .column rect, .tag rect").map((element) => ({ element, box: boxOf(element) }));
+  const visible = events.filter(({ box }, at) => {
+    const next = events[at + 1]?.box;
+    return !next || box.left < next.left || box.right > next.right || box.top < next.top || box.bottom > next.bottom;
+  });
   // The upright boxes around slanted names overlap, although the names do not.
-  const solids = [...events, ...grounds, ...texts.filter(({ element }) => !element.matches(".slanted *"))];
+  const solids = [...visible, ...grounds, ...texts.filter(({ element }) => !element.matches(".slanted *"))];
   const isOwnText = (text: Element, other: Element): boolean =>
     text.matches("text") && !other.matches("text") && [other, other.parentElement].includes(text.parentElement);
   for (const [at, { element, box }] of solids.entries()) {
@@ -71,5 +77,6 @@ export function inspectDiagram(root: Element): Inspection {
     flaws: [...flaws],
     arrows,
     rows: all("g.row, .row > svg").map(squeeze),
+    covered: events.length - visible.length,
   };
 }

@@ -42,11 +42,10 @@ function smallestText(diagram: Element): number {
   return Math.min(...texts.map((text) => Number.parseFloat(getComputedStyle(text).fontSize) * text.currentCSSZoom));
 }
 
-function expectReadable({ flaws, arrows, rows }: Inspection, story: Story): void {
-  // Ticks that share a row have the same dot.
-  const isSharedDot = (flaw: string) =>
-    story.merged?.includes(true) && /^(<g class="event .*) overlaps \1$/s.test(flaw);
-  expect(flaws.filter((flaw) => !isSharedDot(flaw))).toEqual([]);
+function expectReadable({ flaws, arrows, rows, covered }: Inspection, story: Story): void {
+  expect(flaws).toEqual([]);
+  // Of the ticks that share a row, only the last is seen.
+  expect(covered).toBe(story.merged?.filter(Boolean).length ?? 0);
   const isWide = arrows.some(({ label }) => label !== "");
   expect(arrows).toEqual(
     (isWide ? story.causality.arrows : selectArrows(story)).map(({ label, text, from = -1, to = -1 }) => {
