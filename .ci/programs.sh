@@ -48,8 +48,8 @@ install_programs() {
   need debian procps pgrep
   need debian python3 python3
   need_browser
-  [ -x "${FIREFOX:-}" ] || need debian firefox-esr firefox-esr firefox
   if [ "$1" = full ]; then
+    [ -x "${FIREFOX:-}" ] || need debian firefox-esr firefox-esr firefox
     need debian z3 z3
     need conda-forge seaweedfs=4.18 weed
     need debian openssl openssl

@@ -98,7 +98,7 @@ describe("before it installs the project, CI", () => {
   it.each([
     ["full", [...basics, "z3", "redis-server", "weed", "chromium"]],
     ["full", [...basics, "z3", "valkey-server", "weed", "google-chrome", "apt-get", "micromamba"]],
-    ["", ["node", "git", "pgrep", "python3", "redis-server", "chromium-headless-shell", "firefox-esr"]],
+    ["", ["node", "git", "pgrep", "python3", "redis-server", "chromium-headless-shell"]],
   ])("needs no installer for `.ci/run %s` with %j", (scope, present) => {
     expect(start(scope, present)).toMatchObject({ missing: [], called: ["npm"] });
   });
@@ -116,7 +116,7 @@ describe("before it installs the project, CI", () => {
 
   it("names a missing Firefox", () => {
     const others = basics.filter((name) => name !== "firefox");
-    expect(start("", [...others, "redis-server", "chromium"]).missing).toEqual(["firefox-esr"]);
+    expect(start("full", [...others, "z3", "weed", "redis-server", "chromium"]).missing).toEqual(["firefox-esr"]);
   });
 
   it("names a wrong CHROMIUM", () => {

@@ -47,7 +47,7 @@ const AMPLE = { searched: 1000, expansions: Infinity };
 const defaults = { ...loweringBudget };
 const lowering = present(tla.evaluating?.lowering);
 
-// These tests are about unrolled code. Those of interned code are in tiers.gate.test.ts.
+// These tests are about unrolled code. Those of interned code are in tiers.slow.test.ts.
 beforeEach(() => {
   vi.stubEnv("EVERYSTEP_OFF", "interning");
   loweringBudget.patience = 0;
