@@ -29,6 +29,8 @@ describe.skipIf(chromium === undefined)("a check that does not end", () => {
       /No violation of Behind and no deadlock in any run with (at most \d+ messages? in flight and )?the numbers in wire at most \d+/,
     );
     await expectText(page, ".verdict.warn").toContain("Other runs may have a bug.");
-    await expectText(page, ".suggestion").toBe("Next: Let the search within bounds run longer. Check within bounds");
+    await expectText(page, ".suggestion").toMatch(
+      /^Next: These bounds lack Far\. Let the search within bounds run longer\. .* Check within bounds$/,
+    );
   });
 });

@@ -83,6 +83,8 @@ export function adviseToRaise(search: Search, rung?: Rung): Suggestion {
     const command = flags === "page" ? "" : `: ${formatCheckCommand(search, { "--bounded": true })}`;
     return { text: `Give all the time to rising bounds${command}.`, followUp: { kind: "bounds" } };
   }
+  if (flags === "page" && result.cut?.kind === "interrupted")
+    return { text: "Let the search within bounds run longer.", followUp: { kind: "bounds" } };
   if (result.cut !== undefined) {
     const remedy = result.cut.kind === "time" ? "Raise `--time`, or use" : "Use";
     return { text: `${remedy} fewer processes or smaller constants, so that larger bounds fit.` };

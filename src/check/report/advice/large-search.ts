@@ -153,8 +153,7 @@ function adviseOnNextStep(search: Search): Suggestion {
     if (advice === undefined && result.renumberingAttempt?.hasOnlyLoops) return { text: "Prove it with `progress`." };
     if (advice !== undefined || !bounded?.isAlone) return advice ?? adviseToRaise(search);
   }
-  if (flags === "page" && cut?.kind === "interrupted" && bounded?.isAlone)
-    return { text: "Let the search within bounds run longer.", followUp: { kind: "bounds" } };
+  if (flags === "page" && cut?.kind === "interrupted" && bounded?.isAlone) return adviseToRaise(search);
   if (flags === "page" && cut?.kind === "interrupted") return { text: "Press Check, and let it run longer." };
   if (flags === "page" && cut?.kind === "memory")
     return { text: "The page has no more memory. To cover more, check the spec on the command line." };
