@@ -5,10 +5,10 @@ import { eachExpr, eachStatement } from "../../../../src/core/model/visit.js";
 /** By copy of a model: maps each expression of the original to the one in the copy. */
 const twins = new WeakMap<Model, ReadonlyMap<Expr, Expr>>();
 
-/** Returns a copy of a model that may be changed. Both share the source. */
+/** Returns a copy of a model that may be changed. Both share the source and the language. */
 export function copyOf(model: Model): Model {
-  const { source, ...rest } = model;
-  const copy = { ...structuredClone(rest), source };
+  const { source, language, ...rest } = model;
+  const copy = { ...structuredClone(rest), source, language };
   const copied = expressionsOf(copy);
   twins.set(copy, new Map(expressionsOf(model).map((each, at) => [each, copied[at] ?? each])));
   return copy;
