@@ -265,7 +265,8 @@ describe.skipIf(isMissing("queue"))("a cluster", () => {
   it("runs the commands of its page in the manual", async (context) => {
     const page = readFileSync(`${root}docs/cluster.md`, "utf8");
     const [onOneMachine = "", forSlurm = ""] = [...page.matchAll(/^```sh\n(.*?)^```$/gms)].map(([, text]) => text);
-    const forKubernetes: string[] = JSON.parse(/^ +args: (.*)$/m.exec(page)?.[1] ?? "");
+    // The page gives a pod the worker of Slurm.
+    const forKubernetes = /^srun npx everystep (.*) &$/m.exec(forSlurm)?.[1]?.split(" ") ?? [];
     const own = await startQueue();
     context.onTestFinished(() => own.stop());
     const site = new Site(context, own.url);
@@ -284,7 +285,7 @@ describe.skipIf(isMissing("queue"))("a cluster", () => {
     const first = await play(onOneMachine.replace(/rediss?:\S+/g, own.url));
     expect(first, first.stderr).toMatchObject({ status: 0, stdout: expect.stringMatching(/Holds.*Removed/s) });
     const pod = site.everystep(
-      ...forKubernetes.map((word) => ({ "$(QUEUE)": own.url, "$(STORE)": "store" })[word] ?? word),
+      ...forKubernetes.map((word) => ({ '"$QUEUE"': own.url, '"$STORE"': "store" })[word] ?? word),
     );
     await pod.says(/Waits for a search/);
     const second = await play(
