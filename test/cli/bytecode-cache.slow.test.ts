@@ -69,15 +69,32 @@ test("only checks add functions to the bytecode of checks", () => {
 });
 
 test.each([
-  ["large --memory 150m", false],
+  ["large --memory 250m", false],
   ["large --memory=0.2g", false],
   ["large -Xmx256m", false],
   ["large --memory 2g", true],
-  ["small --memory 150m", true],
+  ["small --memory 250m", true],
+  ["small --memory 150m", false],
 ])("a run saves its bytecode only if its limit leaves room: %s", (args, isSaved) => {
   const { expectOutput, cache } = setUp();
   expectOutput("early", "first", "0", ...args.split(" "));
   expect(readFileSync(cache).includes("in the first part")).toBe(isSaved);
+});
+
+test.each([
+  ["--memory 140m", false],
+  ["--memory=0.15g", false],
+  ["-Xmx199m", false],
+  ["--memory 200m", true],
+  ["--memory 1140m", true],
+])("a run reads bytecode only if its limit leaves room: %s", (args, isRead) => {
+  const { expectOutput, cache } = setUp();
+  const [thread, log] = [join(dirname(cache), "thread.cjs"), join(dirname(cache), "reads.txt")];
+  const spy = `{ const fs = require("node:fs"), read = fs.readFileSync;
+    fs.readFileSync = (path, ...rest) => (fs.appendFileSync("reads.txt", String(path)), read(path, ...rest)); }`;
+  writeFileSync(thread, spy + readFileSync(thread, "utf8"));
+  expectOutput("early", "first", "0", ...args.split(" "));
+  expect(readFileSync(log, "utf8").includes(".cache")).toBe(isRead);
 });
 
 test("many wrong calls stop adding functions, and leave room for a check", () => {

@@ -11,6 +11,11 @@ export function hasTightMemory(): boolean {
   return / (--memory[ =]|-Xmx)([1-3]?\d\dm|0\.[1-3]\d*g)/i.test(process.argv.join(" "));
 }
 
+/** True if they limit it to less than 200m, of which the process takes more than half before its search. */
+export function hasTinyMemory(): boolean {
+  return / (--memory[ =]|-Xmx)(1?\d\dm|0\.1\d*g)/i.test(process.argv.join(" "));
+}
+
 /** Watches the resident memory from the main thread, while the command does work that cannot be stopped. */
 export class MemoryGuard {
   #timer: NodeJS.Timeout | undefined;
