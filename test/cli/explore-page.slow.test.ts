@@ -127,7 +127,7 @@ describe.skipIf(chromium === undefined)("the page of `everystep explore`", () =>
     await expectText(page, ".unsaved").toContain("The page never writes race.steps");
 
     writeFileSync(path, `${race}// theirs`);
-    await expectText(page, ".conflict").toContain("has changed outside this page");
+    await expectText(page, ".notice.conflict").toContain("has changed outside this page");
     await page.reload();
     expect(readFileSync(await downloaded(page, "Download my edits"), "utf8")).toBe(`${race}// mine`);
     await click(page, "Show the file");
@@ -187,7 +187,7 @@ describe.skipIf(chromium === undefined)("the page of `everystep explore`", () =>
 
     // The file is renamed, and the spec follows.
     renameSync(join(folder, "up.steps"), join(folder, "rise.steps"));
-    await expectText(page, ".conflict").toMatch(/^up.steps has changed outside/);
+    await expectText(page, ".notice.conflict").toMatch(/^up.steps has changed outside/);
     await page.reload();
     await expectIn("up.steps", mine);
   });
@@ -270,7 +270,7 @@ describe.skipIf(chromium === undefined)("the page of `everystep explore`", () =>
     await show("up.steps", `${up}// mine`);
     await append(page, " later");
     await click(page, "Restore");
-    await expectText(page, ".conflict").toMatch(/^claims.steps has changed/);
+    await expectText(page, ".notice.conflict").toMatch(/^claims.steps has changed/);
     await poll(() => page.evaluate("localStorage.length")).toBe(1);
     await page.reload();
     await show("claims.steps", `${claims}// too`);
