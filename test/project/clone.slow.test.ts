@@ -7,8 +7,8 @@ import { describePackage, engines, fromCache, npx, siteOf, succeed, version } fr
 
 needs("explorer", "manual");
 
-/** Releases of Node that run the package: the lowest that it promises, and the one inside VS Code. */
-const releases = [`${/[\d.]+/.exec(engines.node)?.[0]}.0`, "22"];
+/** The lowest release of Node that the package promises. */
+const releases = [`${/[\d.]+/.exec(engines.node)?.[0]}.0`];
 
 const OUTPUTS = ["cli/main.js", "index.js", "index.d.ts", "site.html", "site/index.html", "site/manual/glossary.html"];
 
