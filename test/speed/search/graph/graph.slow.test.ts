@@ -172,7 +172,7 @@ describe("of every small model of the repository that claims something about beh
       if (file === "specs/byzantine/echo.steps" || (file === "specs/byzantine/bracha.steps" && name !== "three"))
         return [];
       // These are large too, but expect no count.
-      if (file === "specs/time/generals.steps") return [];
+      if (file === "specs/time/generals.steps" || file === "specs/futex_rwlock.steps") return [];
       if (file === "examples/job_queue/job_queue.steps" && name === "no_keys") return [];
       const isLarge = model?.chosen?.expectations.some((each) => each.kind === "states" && each.count > MOST);
       return isLarge ? [] : [{ file, name, model }];
