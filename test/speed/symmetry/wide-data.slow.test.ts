@@ -109,7 +109,7 @@ describe("a stored search", () => {
     await check(model, { from: stored, keeper: { due: () => false, keep }, signal: AbortSignal.abort() });
     stored.close();
     const from = new OpenCheckpoint(second);
-    expect([readFileSync(second)[21], from.head.labellingLimit]).toEqual([11, limit]);
+    expect([readFileSync(second)[21], from.head.labellingLimit]).toEqual([12, limit]);
     // An earlier release has this checksum, and refuses a snapshot with another.
     expect(from.head.spec === specChecksum(interpret(model, []))).toBe(limit === undefined);
     expect(from.head.search.counts.states).toBeLessThan(3343);
