@@ -20,7 +20,8 @@ it.each([
   ["tripwire", { maxStates: 1000 }],
 ])("%s with %o keeps its whole result", async (name, options) => {
   const model = specNamed(name);
-  const { renumberingAttempt, ...result } = await check(model, options);
+  const { renumberingAttempt, isEndless = false, ...result } = await check(model, options);
+  expect(isEndless).toBe(["no_flag", "no_flag_step", "spin"].includes(name));
   expect(timeless(result)).toEqual(timeless(await checkRealStates(model, options)));
 });
 
