@@ -1,4 +1,4 @@
-import { realpathSync } from "node:fs";
+import { realpathSync, statSync } from "node:fs";
 import { attempt } from "../../node/attempt.js";
 import { NO_STAMP, stampOf } from "../../node/watch/inputs.js";
 
@@ -12,8 +12,11 @@ const INTERVAL_MS = 50;
 /** Comparing takes at most this share of the time, so that thousands of files keep no core busy. */
 const SHARE = 0.01;
 
-/** An editor may empty a file before it writes the text, or save several. So the stamps must rest this long. */
+/** An editor may save a file in pieces, or save several. So the stamps must rest this long. */
 const SETTLE_MS = 20;
+
+/** It may also empty a file first, and a busy machine delays the text. */
+const SETTLE_EMPTY_MS = 1000;
 
 export class WatchedFiles {
   readonly #stamps = new Map<string, string>();
@@ -61,7 +64,9 @@ export class WatchedFiles {
       return;
     }
     const rest = Math.max(INTERVAL_MS, (1000 * (process.uptime() - start)) / SHARE);
-    this.#timer = setTimeout(() => this.#compare(now), first === undefined ? rest : SETTLE_MS);
+    const hasEmpty = changes.some(([path]) => attempt(() => statSync(path).size) === 0);
+    const settle = hasEmpty ? SETTLE_EMPTY_MS : SETTLE_MS;
+    this.#timer = setTimeout(() => this.#compare(now), first === undefined ? rest : settle);
   }
 
   #listChanges(): (readonly [path: string, stamp: string])[] {

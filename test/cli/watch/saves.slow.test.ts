@@ -59,6 +59,16 @@ describe("check --watch", () => {
     expect(await watcher.interrupt()).toBe(0);
   });
 
+  it("waits for the text of a file that a slow save has emptied, but not for ever", async () => {
+    const cwd = folderWith({ "a.steps": light });
+    const { save } = follow(["check", "a.steps"], cwd);
+    await save({}, "Holds");
+    writeFileSync(join(cwd, "a.steps"), "");
+    await setTimeout(200);
+    await save({ "a.steps": race }, "Fails");
+    await save({ "a.steps": "" }, "is empty");
+  });
+
   it("notices a save that replaces the target of a link", async () => {
     const cwd = folderWith({ "real/a.steps": light, "real/b.steps": race });
     symlinkSync("real/a.steps", join(cwd, "link.steps"));
