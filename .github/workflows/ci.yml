@@ -22,7 +22,7 @@ jobs:
       # A pull request or a push to main gets the gate. The schedule, a release and a start by hand get everything.
       FULL: ${{ github.event_name != 'pull_request' && (github.event_name != 'push' || github.ref != 'refs/heads/main') }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v6
         with:
