@@ -41,10 +41,11 @@ export class ListingSearch<S> extends ReferenceSearch<S> {
 
   override addState(state: S, predecessor: number, branch: number): number | undefined {
     if (predecessor === NOWHERE) this.#generatedInitial += 1;
-    const known = this.store.size;
-    const id = super.addState(state, predecessor, branch);
-    if (id !== undefined && id < known && this.store.isOutside(id)) this.checkInvariants(state, id, predecessor);
-    return id;
+    return super.addState(state, predecessor, branch);
+  }
+
+  protected override revisit(state: S, id: number, predecessor: number): void {
+    this.checkInvariants(state, id, predecessor);
   }
 
   override addStep(before: S, _after: S, next: S, from: number, branch: number): number | undefined {

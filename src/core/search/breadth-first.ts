@@ -12,8 +12,8 @@ import { NOWHERE, VisitedSet } from "./visited-set.js";
  * one. If the system enumerates in a fixed order, every run gives the same result.
  *
  * A state is checked once, when it is found: first invariants and reachables, then constraints. A state outside a
- * constraint stays in the visited set, so that it is checked and counted once, but it is not among `states` and is not
- * expanded.
+ * constraint stays in the visited set, so that it is counted once, but it is not among `states` and is not expanded. If
+ * its invariants read more than the state, they are checked at each visit, as in TLC.
  *
  * Expanding a state enumerates its branches. A branch ends in a successor, known or new, and is a step; or it ends in
  * an error, and is a violation. A state inside the constraints without any branch is a deadlock unless it may
@@ -100,6 +100,7 @@ export class BreadthFirst<S> {
     const known = this.store.size;
     const id = this.store.add(state, predecessor, branch);
     if (id === known) this.#checkState(state, id);
+    else if (this.store.isOutside(id) && this.counters.end === undefined) this.revisit(state, id, predecessor, branch);
     this.#checkStop();
     return this.counters.end === undefined ? id : undefined;
   }
@@ -127,6 +128,16 @@ export class BreadthFirst<S> {
 
   protected checkInvariants(state: S, id: number): void {
     this.verdicts.invariants(state, id);
+  }
+
+  /** Handles a further visit of a state outside. If only that fails, a copy of the state keeps its path. */
+  protected revisit(state: S, id: number, predecessor: number, branch: number): void {
+    const { store, verdicts } = this;
+    if (!this.system.isVolatile?.(store.state(id))) return;
+    const { count } = verdicts;
+    verdicts.invariants(state, store.size);
+    if (verdicts.count > count) store.putOutside(store.add(state, predecessor, branch, true));
+    this.#endIfFailed();
   }
 
   #begin(): void {

@@ -42,15 +42,19 @@ export class VisitedSet<S> {
     return this.#states.length;
   }
 
-  /** Returns the number of an equal state, or adds this one. A new state's number is the `size` before the call. */
-  add(state: S, predecessor: number, branch: number): number {
+  /**
+   * Returns the number of an equal state, or adds this one. A new state's number is the `size` before the call.
+   *
+   * @param isCopy true to add it in any case. Later calls still find the first number.
+   */
+  add(state: S, predecessor: number, branch: number, isCopy = false): number {
     const hash = this.#identity.hash(state) | 0;
     const mask = this.#slots.length - 1;
     let slot = Math.imul(hash, 0x9e3779b1) >>> this.#shift;
     for (;;) {
       const id = (this.#slots[slot] ?? 0) - 1;
       if (id < 0) break;
-      if (this.#hashes[id] === hash && this.#isAt(id, state)) return id;
+      if (this.#hashes[id] === hash && !isCopy && this.#isAt(id, state)) return id;
       slot = (slot + 1) & mask;
     }
     const id = this.#states.length;

@@ -91,6 +91,8 @@ export class Effects {
   /** Counts the random numbers, and the reads of counters and of registers that the search has written. */
   volatileReads = 0;
   randomNumbers = 0;
+  /** Counts the writes, and the reads of all that a search can change. */
+  accesses = 0;
   /** As in TLC, a successor counts as `generated` in its constraints, and a new state as `found` in its invariants. */
   pending: "generated" | "found" | undefined;
   /** True if `TLCSet("exit", TRUE)` was evaluated in this search or walk. */
@@ -290,6 +292,7 @@ export class Effects {
     const { heap } = this.#machine;
     const name = this.#nameOf("TLCGet", key);
     if (name === undefined ? this.#written.has(key) : !STABLE_KEYS.includes(name)) this.volatileReads += 1;
+    if (name === undefined || !CONSTANT_KEYS.includes(name)) this.accesses += 1;
     if (name !== undefined) return this.#named(name);
     const value = (this.#isLive ? undefined : this.#passing.get(key)) ?? this.#registers.get(key);
     if (value !== undefined) return value;
@@ -303,6 +306,7 @@ export class Effects {
 
   #set(key: Value, value: Value): void {
     this.#machine.evaluator.wideSets.effects += 1;
+    this.accesses += 1;
     const name = this.#nameOf("TLCSet", key);
     if (name === undefined) this.onWrite?.(key, value);
     if (name === undefined && this.#isLive) this.#written.add(key);

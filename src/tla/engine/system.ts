@@ -75,6 +75,9 @@ export class TlaSystem implements TransitionSystem<State> {
   readonly #hasEffects: boolean;
   /** With effects: the branches so far of the state that the search is expanding. */
   #endings: Ending[] = [];
+  /** By invariant: true if it can tell whether a state is outside the constraints, and how often it is visited. */
+  readonly #seesVisits: readonly boolean[];
+  readonly #volatile = new WeakSet<State>();
 
   /** Claims are indices into `Machine.claims`. */
   constructor(machine: Machine, invariants: readonly number[], stepInvariants: readonly number[]) {
@@ -92,6 +95,9 @@ export class TlaSystem implements TransitionSystem<State> {
     this.invariants = invariants.length;
     this.stepInvariants = stepInvariants.length;
     this.constraints = this.#constraints.length + machine.spec.actionConstraints.length;
+    const hasEffect = (claim: number): boolean =>
+      present(machine.claims[claim]).conjuncts.some(({ term }) => machine.evaluator.hasEffect(term));
+    this.#seesVisits = invariants.map((claim) => this.#hasEffects && this.constraints > 0 && hasEffect(claim));
   }
 
   initial(visitor: InitialVisitor): void {
@@ -197,10 +203,25 @@ export class TlaSystem implements TransitionSystem<State> {
 
   invariant(index: number, state: State): Truth {
     const { effects } = this.#machine;
-    effects.pending = state.identity?.excluded ? undefined : "found";
+    const isOutside = this.#seesVisits[index] === true && effects.isSearching && this.#isOutside(state);
+    const { accesses } = effects;
+    effects.pending = isOutside ? undefined : "found";
     const truth = this.#evaluate(this.#invariants[index], state);
     effects.pending = undefined;
+    if (isOutside && effects.accesses > accesses) this.#volatile.add(state);
     return truth;
+  }
+
+  isVolatile(state: State): boolean {
+    return this.#volatile.has(state);
+  }
+
+  #isOutside(state: State): boolean {
+    const { dropped = 0, excluded } = state.identity ?? {};
+    if (dropped > 0) return true;
+    if (excluded !== undefined) return excluded !== null;
+    load(this.#machine, state);
+    return this.#machine.effects.aside(() => this.#constraints.some((each) => resultOrFault(each) !== true));
   }
 
   reachable(): Truth {

@@ -78,6 +78,11 @@ const CASES: readonly [string, Parts, string][] = [
     { constraint: String.raw`TLCSet(1, <<x, y>>) /\ y < 3`, guard: "TLCSet(2, y)" },
     "<<<<5, 3>>, 2, -1>>",
   ],
+  [
+    "a later visit of a state outside",
+    { constraint: "<<x, y>> # <<3, 0>>", invariant: String.raw`<<x, y>> \in {<<3, 0>>, <<0, 4>>} => TLCSet(1, x)` },
+    "<<3, -1, -1>>",
+  ],
   ["an early and a late write", { invariant: String.raw`TLCSet(1, y) /\ (y = 0 => TLCSet(2, x))` }, "<<5, 5, -1>>"],
   [
     "an operator",

@@ -29,7 +29,29 @@ Live == [](x < 4 => [](x = 4 \/ TLCGet("queue") > 0))`,
   );
 }
 
+/** Each of the states 0, 1 and 2 has a step to 9, which is outside the constraint. */
+function ofOutside(name: string, verdict: string, invariant: string, entry = "CONSTRAINT Small"): VerdictCase {
+  return row(
+    name,
+    verdict,
+    `${INV} ${entry}`,
+    r`ASSUME TLCSet(1, 0)
+Init == x = 0
+Next == x' = 9 \/ (x < 2 /\ x' = x + 1)
+Small == x < 9
+Short == x' < 9
+Inv == x = 9 => ${invariant}`,
+  );
+}
+
 export const EFFECTS: readonly VerdictCase[] = [
+  ofOutside("a later visit of a state outside is deeper", "fails", 'TLCGet("level") < 4'),
+  ofOutside("no visit of a state outside is too deep", "holds", 'TLCGet("level") < 5'),
+  ofOutside("a later excluded step is deeper", "fails", 'TLCGet("level") < 4', "ACTION_CONSTRAINT Short"),
+  ofOutside("a later visit of a state outside has an error", "key", '<<1, 1, 1>>[TLCGet("level")] = 1'),
+  ofOutside("an invariant counts the visits outside", "fails", r`TLCSet(1, TLCGet(1) + 1) /\ TLCGet(1) < 3`),
+  ofOutside("a state outside is not distinct", "holds", 'TLCGet("distinct") = TLCGet("level") - 1'),
+  ofOutside("the first visit outside sees one distinct state", "fails", 'TLCGet("distinct") > 1'),
   row(
     "a constraint counts states",
     "fails",

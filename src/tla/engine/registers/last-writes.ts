@@ -24,8 +24,8 @@ import { type Key, keyFinder } from "./keys.js";
 interface DroppedWrites {
   readonly keys: readonly Key[];
   /**
-   * True if the last state whose predicates write a register gives its value. An invariant runs once for each state.
-   * A constraint runs again for each step to it, so each register must then get one literal.
+   * True if the last state whose predicates write a register gives its value. A constraint runs again for each step
+   * to a state, and so does an invariant outside it. Each register must then get one literal.
    */
   readonly areByState: boolean;
 }
@@ -64,7 +64,9 @@ function findDroppedWrites(machine: Machine): DroppedWrites | undefined {
     for (const each of keys) literals.set(each, literal);
   }
   const ofSteps = [spec.specification, spec.init, spec.next, ...spec.actionConstraints, ...spec.properties];
-  const areByState = !calls("TLCSet", areFlags ? ofSteps : [...ofSteps, ...spec.constraints]);
+  const hasOutside = spec.constraints.length + spec.actionConstraints.length > 0;
+  const repeated = hasOutside ? [...spec.constraints, ...spec.invariants] : [];
+  const areByState = !calls("TLCSet", areFlags ? ofSteps : [...ofSteps, ...repeated]);
   return { keys: [...literals.keys()], areByState };
 }
 
@@ -155,6 +157,7 @@ function expandAsSearch(system: System, before: State | undefined, newBranches: 
 }
 
 function checkState(system: System, state: State, isNew: boolean): void {
-  for (let at = 0; isNew && at < system.invariants; at++) system.invariant(at, state);
-  for (let at = 0; at < system.constraints; at++) if (system.constraint(at, state) !== true) return;
+  let isInside = true;
+  for (let at = 0; isInside && at < system.constraints; at++) isInside = system.constraint(at, state) === true;
+  for (let at = 0; (isNew || !isInside) && at < system.invariants; at++) system.invariant(at, state);
 }
