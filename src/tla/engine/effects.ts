@@ -4,9 +4,9 @@ import { type Draws, finishHash, mix } from "../../core/contracts/draws.js";
 import type { Slowdown } from "../../core/contracts/note.js";
 import { SearchCounters } from "../../core/contracts/search-counters.js";
 import { EvaluationFault } from "../../core/contracts/transition-system.js";
-import type { Definition } from "../core.js";
+import type { Definition, ExprNode } from "../core.js";
 import { omissionError } from "../evaluate/enabled/subscripts.js";
-import type { Hooks } from "../library/index.js";
+import { type Hooks, UNREAD_WRITE } from "../library/index.js";
 import {
   brief,
   fromDatum,
@@ -24,6 +24,7 @@ import {
 } from "../values/index.js";
 import type { Machine } from "./machine.js";
 import { describeAction, describeSpec, REVISION, UNKNOWN_ACTION } from "./reflection.js";
+import { FailedReads } from "./registers/failed-reads.js";
 import type { State } from "./state.js";
 import { actionOf } from "./tlc-actions.js";
 
@@ -54,7 +55,7 @@ export class Effects {
       return (this.#isLive && !this.isReplaying) || this.isWritingOnly;
     },
     random: (bound) => this.#random(bound),
-    get: (key) => this.#get(key),
+    get: (key) => this.failedReads.read(key, () => this.#get(key)),
     set: (key, value) => this.#set(key, value),
   };
   readonly onWarning = (warning: Warning): void => {
@@ -91,8 +92,13 @@ export class Effects {
   /** Counts the random numbers, and the reads of counters and of registers that the search has written. */
   volatileReads = 0;
   randomNumbers = 0;
-  /** Counts the writes, and the reads of all that a search can change. */
+  /** Counts the calls that read or write what a search can change: registers, counts, files and the clock. */
   accesses = 0;
+  readonly onAccess = ({ name, args: [key] }: ExprNode<"native">): void => {
+    const isConstant = name === "TLCGet" && key?.kind === "string" && CONSTANT_KEYS.includes(key.value);
+    if (!isConstant && name !== UNREAD_WRITE && !/^(Print|Random)/.test(name)) this.accesses += 1;
+  };
+  readonly failedReads = new FailedReads();
   /** As in TLC, a successor counts as `generated` in its constraints, and a new state as `found` in its invariants. */
   pending: "generated" | "found" | undefined;
   /** True if `TLCSet("exit", TRUE)` was evaluated in this search or walk. */
@@ -292,7 +298,6 @@ export class Effects {
     const { heap } = this.#machine;
     const name = this.#nameOf("TLCGet", key);
     if (name === undefined ? this.#written.has(key) : !STABLE_KEYS.includes(name)) this.volatileReads += 1;
-    if (name === undefined || !CONSTANT_KEYS.includes(name)) this.accesses += 1;
     if (name !== undefined) return this.#named(name);
     const value = (this.#isLive ? undefined : this.#passing.get(key)) ?? this.#registers.get(key);
     if (value !== undefined) return value;
@@ -306,7 +311,6 @@ export class Effects {
 
   #set(key: Value, value: Value): void {
     this.#machine.evaluator.wideSets.effects += 1;
-    this.accesses += 1;
     const name = this.#nameOf("TLCSet", key);
     if (name === undefined) this.onWrite?.(key, value);
     if (name === undefined && this.#isLive) this.#written.add(key);

@@ -136,7 +136,11 @@ export function explainClaim(
   load(machine, state, after);
   const { name, conjuncts } = present(machine.claims[claim]);
   const formula = [...machine.spec.invariants, ...machine.spec.properties].find((each) => each.name === name);
-  return { ...explainConjuncts(machine.evaluator, conjuncts, isPassed), reads: formula && readsOf(formula.expr) };
+  const explain = () => explainConjuncts(machine.evaluator, conjuncts, isPassed);
+  return {
+    ...machine.effects.failedReads.repeat(claim, after ?? state, explain),
+    reads: formula && readsOf(formula.expr),
+  };
 }
 
 function stateOf(machine: Machine, data: readonly Datum[]): State {

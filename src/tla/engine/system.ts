@@ -78,10 +78,12 @@ export class TlaSystem implements TransitionSystem<State> {
   /** By invariant: true if it can tell whether a state is outside the constraints, and how often it is visited. */
   readonly #seesVisits: readonly boolean[];
   readonly #volatile = new WeakSet<State>();
+  readonly #claims: { readonly invariants: readonly number[]; readonly stepInvariants: readonly number[] };
 
   /** Claims are indices into `Machine.claims`. */
   constructor(machine: Machine, invariants: readonly number[], stepInvariants: readonly number[]) {
     this.#machine = machine;
+    this.#claims = { invariants, stepInvariants };
     this.#invariants = probedClaims(machine, invariants);
     this.#hasEffects = unrepeatableCall(machine) !== undefined;
     this.isNewestFirst = machine.options.isNewestFirst === true;
@@ -206,7 +208,7 @@ export class TlaSystem implements TransitionSystem<State> {
     const isOutside = this.#seesVisits[index] === true && effects.isSearching && this.#isOutside(state);
     const { accesses } = effects;
     effects.pending = isOutside ? undefined : "found";
-    const truth = this.#evaluate(this.#invariants[index], state);
+    const truth = this.#evaluateClaim(this.#claims.invariants[index], this.#invariants[index], state);
     effects.pending = undefined;
     if (isOutside && effects.accesses > accesses) this.#volatile.add(state);
     return truth;
@@ -261,7 +263,7 @@ export class TlaSystem implements TransitionSystem<State> {
   #truthOfStep(index: number, before: State, after: State): Truth {
     const machine = this.#machine;
     const reads = machine.effects.volatileReads;
-    const truth = this.#evaluate(this.#stepInvariants[index], before, after);
+    const truth = this.#evaluateClaim(this.#claims.stepInvariants[index], this.#stepInvariants[index], before, after);
     if (!mayDisagreeWithNext(machine, reads) || after.instance === undefined) return truth;
     const tests = present(this.#stepTerms[index]).map((term) => originsOf(machine).truthOf(term));
     const instances = new Set([after.instance]);
@@ -275,6 +277,12 @@ export class TlaSystem implements TransitionSystem<State> {
   /** Each state gets here: a search tests its constraints, or expands it if there are none. */
   #probe(state: State): void {
     if (this.#stateProbes !== undefined) this.#evaluate(this.#stateProbes, state);
+  }
+
+  #evaluateClaim(claim: number | undefined, predicate: Predicate | undefined, state: State, after?: State): Truth {
+    if (!this.#hasEffects) return this.#evaluate(predicate, state, after);
+    const { failedReads } = this.#machine.effects;
+    return failedReads.record(present(claim), after ?? state, () => this.#evaluate(predicate, state, after));
   }
 
   #evaluate(predicate: Predicate | undefined, state: State, after?: State): Truth {

@@ -99,7 +99,7 @@ function watched(term: TermOf<"native">, context: Context): Native | undefined {
 
 function gated(found: Native, { expr }: TermOf<"native">, context: Context): Native {
   if (found.hasEffect === undefined && found.access === undefined) return found;
-  const { natives, onDraw } = context.run;
+  const { natives, onDraw, onAccess } = context.run;
   const random = (bound: number, isIrrelevant = false): number => {
     if (bound > 1 && !isIrrelevant) onDraw?.(expr.span.start);
     return natives.random(bound);
@@ -107,7 +107,10 @@ function gated(found: Native, { expr }: TermOf<"native">, context: Context): Nat
   const reporting = { ...natives, random };
   const run: Native["run"] = (_, ...operands) => {
     context.run.gate?.before(expr);
-    if (found.access !== "environment") context.run.heap.forbidRestart();
+    if (found.access !== "environment") {
+      context.run.heap.forbidRestart();
+      onAccess?.(expr);
+    }
     return found.run(reporting, ...operands);
   };
   return { ...found, run };

@@ -346,6 +346,16 @@ describe("writes", () => {
     expect([result.status, textOf("o")]).toEqual(["fails", 'x\n"a",0\n"a",1\n']);
   });
 
+  test.each([
+    ["TRUE", 'CSVWrite("x", <<>>, "o") /\\ CSVRecords("o") < 3'],
+    ['CSVWrite("x", <<>>, "o")', 'CSVRecords("o") < 3'],
+  ])("an invariant sees them at each visit of a state outside: %s, %s", async (guard, claim) => {
+    const next = `(${guard} /\\ x' = 9) \\/ (x < 2 /\\ x' = x + 1)`;
+    const units = `VARIABLE x\nInit == x = 0\nNext == ${next}\nSmall == x < 9\nInv == x = 9 => ${claim}`;
+    const { result } = await run(units, `${STEPS}INVARIANT Inv CONSTRAINT Small`, { allowWrite: [folder] });
+    expect([result.status, textOf("o")]).toEqual(["fails", "x\nx\nx\n"]);
+  });
+
   test("a long search that starts again for one appends once", async () => {
     const units = `VARIABLE x\nInit == x \\in 1..50010\nNext == x' = x\nInv == x = 50005 => CSVWrite("%s", <<x>>, "o")`;
     const { result } = await run(units, `${STEPS}INVARIANT Inv`, { allowWrite: [folder] });

@@ -175,3 +175,18 @@ Few == x # 3`;
     },
   );
 });
+
+test.each([
+  ["INVARIANT Inv", "TLCGet(1)", 3],
+  ["PROPERTY Steps", "TLCGet(1)", 3],
+  ["INVARIANT Few", 'TLCGet("distinct")', 1],
+])("the explanation of %s has the values that `TLCGet` gave then", async (claim, text, value) => {
+  const body = String.raw`ASSUME TLCSet(1, 0)
+Init == x = 0
+Next == x' = (x + 1) % 6
+Inv == TLCSet(1, TLCGet(1) + 1) /\ TLCGet(1) < 3
+Steps == [][TLCSet(1, TLCGet(1) + 1) /\ TLCGet(1) < 3]_x
+Few == x = 0 => TLCGet("distinct") > 1`;
+  const { claims } = await checked(body, `INIT Init NEXT Next ${claim}`, { continue: true });
+  expect(claims.at(-1)).toMatchObject({ why: { value: false, parts: expect.arrayContaining([{ text, value }]) } });
+});
