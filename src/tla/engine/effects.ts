@@ -94,7 +94,8 @@ export class Effects {
   randomNumbers = 0;
   /** Counts the calls that read or write what a search can change: registers, counts, files and the clock. */
   accesses = 0;
-  readonly onAccess = ({ name, args: [key] }: ExprNode<"native">): void => {
+  readonly onAccess = ({ name, span, args: [key] }: ExprNode<"native">): void => {
+    this.failedReads.site = span.start;
     const isConstant = name === "TLCGet" && key?.kind === "string" && CONSTANT_KEYS.includes(key.value);
     if (!isConstant && name !== UNREAD_WRITE && !/^(Print|Random)/.test(name)) this.accesses += 1;
   };
