@@ -74,7 +74,7 @@ test.each([
   ["large -Xmx256m", false],
   ["large --memory 2g", true],
   ["small --memory 250m", true],
-  ["small --memory 150m", false],
+  ["small --memory 140m", false],
 ])("a run saves its bytecode only if its limit leaves room: %s", (args, isSaved) => {
   const { expectOutput, cache } = setUp();
   expectOutput("early", "first", "0", ...args.split(" "));
@@ -83,9 +83,10 @@ test.each([
 
 test.each([
   ["--memory 140m", false],
-  ["--memory=0.15g", false],
-  ["-Xmx199m", false],
-  ["--memory 200m", true],
+  ["--memory=0.13g", false],
+  ["-Xmx149m", false],
+  ["--memory 150m", true],
+  ["--memory 0.15g", true],
   ["--memory 1140m", true],
 ])("a run reads bytecode only if its limit leaves room: %s", (args, isRead) => {
   const { expectOutput, cache } = setUp();

@@ -11,9 +11,9 @@ export function hasTightMemory(): boolean {
   return / (--memory[ =]|-Xmx)([1-3]?\d\dm|0\.[1-3]\d*g)/i.test(process.argv.join(" "));
 }
 
-/** True if they limit it to less than 200m, of which the process takes more than half before its search. */
+/** True if they limit it to less than 150m, of which the process takes most before its search. */
 export function hasTinyMemory(): boolean {
-  return / (--memory[ =]|-Xmx)(1?\d\dm|0\.1\d*g)/i.test(process.argv.join(" "));
+  return / (--memory[ =]|-Xmx)((1[0-4]|\d)\dm|0\.1([0-4]\d*)?g)/i.test(process.argv.join(" "));
 }
 
 /** Watches the resident memory from the main thread, while the command does work that cannot be stopped. */
