@@ -195,8 +195,9 @@ test.each([
   [String.raw`TLCSet(1, x) /\ TLCGet(1) = x /\ TLCSet(1, 3 * x) /\ TLCGet(1) < 5`, { text: "TLCGet(1) < 5" }],
   [String.raw`\A i \in 1..3 : TLCSet(1, i + x) /\ TLCGet(1) < 5`, { bindings: [{ name: "i", value: 3 }] }],
   [String.raw`IF TLCGet(1) < 2 THEN TLCSet(1, TLCGet(1) + 1) ELSE TLCSet(1, 0) /\ TLCGet(1) = x`, {}],
+  [String.raw`TLCSet(1, R + 1) /\ TLCGet(1) = R /\ x < 2`, { text: "x < 2" }],
 ])("an explanation tells the reads of one register apart: %s", async (claim, why) => {
-  const body = `ASSUME TLCSet(1, 0)\nInit == x = 0\nNext == x' = (x + 1) % 6\nInv == ${claim}`;
+  const body = `ASSUME TLCSet(1, 0)\nInit == x = 0\nNext == x' = (x + 1) % 6\nR == TLCGet(1)\nInv == ${claim}`;
   const { claims } = await checked(body, "INIT Init NEXT Next INVARIANT Inv");
   expect(claims.at(-1)).toMatchObject({ why: { value: false, ...why } });
 });

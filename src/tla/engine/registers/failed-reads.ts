@@ -2,8 +2,10 @@ import type { Truth } from "../../../core/contracts/transition-system.js";
 import type { Value } from "../../values/index.js";
 import type { State } from "../state.js";
 
-/** By the offset of a call and its key: the value, or undefined if the call has given several. */
-type Reads = Map<string, Value | undefined>;
+type Read = readonly [site: number, key: Value, value: Value];
+
+/** The values by key, and by the offset of the call. */
+type Reads = Map<Value, Map<number, Value>>;
 
 /**
  * Keeps what `TLCGet` gave to a claim that failed. Its explanation comes later, when the counts and registers have
@@ -15,11 +17,11 @@ export class FailedReads {
   /** By the state, or the successor of the step, and by the claim. */
   readonly #kept = new WeakMap<State, Map<number, Reads>>();
   /** The reads of the claim that is being evaluated, in their order. */
-  #log: [site: number, key: Value, value: Value][] | undefined;
+  #log: Read[] | undefined;
   #repeated: Reads | undefined;
 
   read(key: Value, get: () => Value): Value {
-    const value = this.#repeated?.get(`${this.site} ${key}`) ?? get();
+    const value = this.#repeated?.get(key)?.get(this.site) ?? get();
     this.#log?.push([this.site, key, value]);
     return value;
   }
@@ -27,12 +29,7 @@ export class FailedReads {
   record(claim: number, state: State, evaluate: () => Truth): Truth {
     this.#log = [];
     const truth = evaluate();
-    if (truth === false) {
-      const reads: Reads = new Map();
-      for (const [site, key, value] of this.#log)
-        if (reads.getOrInsert(`${site} ${key}`, value) !== value) reads.set(`${site} ${key}`, undefined);
-      this.#kept.getOrInsert(state, new Map()).getOrInsert(claim, reads);
-    }
+    if (truth === false) this.#kept.getOrInsert(state, new Map()).getOrInsert(claim, repeatable(this.#log));
     this.#log = undefined;
     return truth;
   }
@@ -45,4 +42,14 @@ export class FailedReads {
       this.#repeated = undefined;
     }
   }
+}
+
+/** Leaves out a key if one call has given several values for it. Its other calls would not fit those of that call. */
+function repeatable(log: readonly Read[]): Reads {
+  const reads: Reads = new Map();
+  const varying = log.filter(
+    ([site, key, value]) => reads.getOrInsert(key, new Map()).getOrInsert(site, value) !== value,
+  );
+  for (const [, key] of varying) reads.delete(key);
+  return reads;
 }
