@@ -74,7 +74,7 @@ test.each([
   ["large -Xmx256m", false],
   ["large --memory 2g", true],
   ["small --memory 250m", true],
-  ["small --memory 140m", false],
+  ["small --memory 140m", true],
 ])("a run saves its bytecode only if its limit leaves room: %s", (args, isSaved) => {
   const { expectOutput, cache } = setUp();
   expectOutput("early", "first", "0", ...args.split(" "));
@@ -82,12 +82,13 @@ test.each([
 });
 
 test.each([
-  ["--memory 140m", false],
-  ["--memory=0.13g", false],
-  ["-Xmx149m", false],
-  ["--memory 150m", true],
-  ["--memory 0.15g", true],
-  ["--memory 1140m", true],
+  ["M.tla --memory 140m", false],
+  ["M.tla --memory=0.13g", false],
+  ["M.tla -Xmx149m", false],
+  ["M.tla --memory 150m", true],
+  ["M.tla --memory 0.15g", true],
+  ["M.tla --memory 1140m", true],
+  ["a.steps --memory 128m", true],
 ])("a run reads bytecode only if its limit leaves room: %s", (args, isRead) => {
   const { expectOutput, cache } = setUp();
   const [thread, log] = [join(dirname(cache), "thread.cjs"), join(dirname(cache), "reads.txt")];
