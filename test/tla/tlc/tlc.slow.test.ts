@@ -180,7 +180,7 @@ Low == x < 2`;
     const rowsOf = ({ text }: { text: string }) =>
       [...text.matchAll(/^<(\w+) .*>: (.*)/gm)].map(([, action, counts]) => `${action} ${counts}`);
     expect(rowsOf(await tlc(name, "-coverage", "1"))).toEqual(["Init 1:1", "Add 1:2", "Next 0:2"]);
-    const walked = rowsOf(await tlc(name, "-coverage", "1", "-simulate", "num=10"));
+    const walked = rowsOf(await tlc(name, "-coverage", "1", "-simulate", "num=10", "-seed", "1"));
     expect(walked).toEqual(["Init 1:1", "Add 10:20", expect.stringMatching(/^Next 0:1\d$/)]);
   });
 
