@@ -85,17 +85,18 @@ Same == Permutations(Procs)
     expect(await watcher.interrupt()).toBe(1);
   });
 
-  it.skipIf(process.platform !== "linux")("keeps its memory level over 200 saves", async () => {
+  it.skipIf(process.platform !== "linux")("keeps its memory level over 300 saves", async () => {
     const bakery = textOf("examples/bakery.steps");
     const cwd = folderWith({ "a.steps": bakery });
     const watcher = startWatching(["check", "a.steps"], cwd);
     const sizes: number[] = [];
-    for (let save = 0; save < 200; save++) {
+    for (let save = 0; save < 300; save++) {
       expect(await watcher.report()).toContain("Holds");
       sizes.push(residentMiB(watcher.pid));
       writeFileSync(join(cwd, "a.steps"), `${bakery}// ${save}\n`);
     }
     expect(watcher.output()).not.toContain("Warning");
-    expect(Math.max(...sizes.slice(100))).toBeLessThan(Math.max(...sizes.slice(0, 100)) + 50);
+    // The size at which V8 collects the heap rises during the first hundred.
+    expect(Math.max(...sizes.slice(200))).toBeLessThan(Math.max(...sizes.slice(100, 200)) + 50);
   });
 });
