@@ -147,8 +147,8 @@ export interface TransitionSystem<S> {
   readonly hasCrashes?: boolean | undefined;
   /** True if the spec has asked to end the search after the state that is being expanded. */
   isExitRequested?(): boolean;
-  /** True if the invariants have depended on more than this state, so that another visit may give other results. */
-  isVolatile?(state: S): boolean;
+  /** True once an invariant has depended on more than its state, so that another visit may give another result. */
+  readonly hasVolatileInvariants?: boolean;
   /** True if the reference search must expand the state that it has found last. */
   readonly isNewestFirst?: boolean;
   /** True if it keeps results between states. Its spec then has no effects. */

@@ -131,9 +131,9 @@ export class BreadthFirst<S> {
   }
 
   /** Handles a further visit of a state outside. If only that fails, a copy of the state keeps its path. */
-  protected revisit(state: S, id: number, predecessor: number, branch: number): void {
+  protected revisit(state: S, _id: number, predecessor: number, branch: number): void {
     const { store, verdicts } = this;
-    if (!this.system.isVolatile?.(store.state(id))) return;
+    if (!this.system.hasVolatileInvariants) return;
     const { count } = verdicts;
     verdicts.invariants(state, store.size);
     if (verdicts.count > count) store.putOutside(store.add(state, predecessor, branch, true));

@@ -63,6 +63,13 @@ export function unrepeatableCall(machine: Machine): ExprNode<"call"> | undefined
   return effectsInSearch(machine).find((call) => !isUnobserved(call));
 }
 
+/** False if no call in the search can read a count, such as `TLCGet("distinct")`. */
+export function mayReadCounts(machine: Machine): boolean {
+  return effectsInSearch(machine).some(({ args: [key] }) =>
+    key?.kind === "string" ? !STABLE_KEYS.includes(key.value) : key?.kind !== "integer",
+  );
+}
+
 /** Returns a call in the steps, the fairness or a claim whose result depends on more than the variables. */
 export function pathDependentCall(machine: Machine, claim?: number): ExprNode<"call"> | undefined {
   const { spec, evaluator, behaviour, claims } = machine;

@@ -10,7 +10,7 @@ import {
 } from "../../core/contracts/transition-system.js";
 import type { Term } from "../evaluate/index.js";
 import { UNSET } from "../values/index.js";
-import { defersConstraints, unrepeatableCall } from "./findings.js";
+import { defersConstraints, mayReadCounts, unrepeatableCall } from "./findings.js";
 import { identified } from "./identity.js";
 import type { Machine, Predicate } from "./machine.js";
 import { mayDisagreeWithNext, originsOf } from "./origins.js";
@@ -61,6 +61,7 @@ export class TlaSystem implements TransitionSystem<State> {
   readonly constraints: number;
   readonly stepInvariants: number;
   readonly isNewestFirst: boolean;
+  hasVolatileInvariants = false;
   readonly #machine: Machine;
   readonly #invariants: readonly Predicate[];
   readonly #stepInvariants: readonly Predicate[];
@@ -75,9 +76,8 @@ export class TlaSystem implements TransitionSystem<State> {
   readonly #hasEffects: boolean;
   /** With effects: the branches so far of the state that the search is expanding. */
   #endings: Ending[] = [];
-  /** By invariant: true if it can tell whether a state is outside the constraints, and how often it is visited. */
-  readonly #seesVisits: readonly boolean[];
-  readonly #volatile = new WeakSet<State>();
+  /** By invariant: true if it may read a count, which omits a state outside the constraints. */
+  readonly #seesOutside: readonly boolean[];
   readonly #claims: { readonly invariants: readonly number[]; readonly stepInvariants: readonly number[] };
 
   /** Claims are indices into `Machine.claims`. */
@@ -99,7 +99,8 @@ export class TlaSystem implements TransitionSystem<State> {
     this.constraints = this.#constraints.length + machine.spec.actionConstraints.length;
     const hasEffect = (claim: number): boolean =>
       present(machine.claims[claim]).conjuncts.some(({ term }) => machine.evaluator.hasEffect(term));
-    this.#seesVisits = invariants.map((claim) => this.#hasEffects && this.constraints > 0 && hasEffect(claim));
+    const mayDiffer = this.#hasEffects && this.constraints > 0 && mayReadCounts(machine);
+    this.#seesOutside = invariants.map((claim) => mayDiffer && hasEffect(claim));
   }
 
   initial(visitor: InitialVisitor): void {
@@ -205,17 +206,13 @@ export class TlaSystem implements TransitionSystem<State> {
 
   invariant(index: number, state: State): Truth {
     const { effects } = this.#machine;
-    const isOutside = this.#seesVisits[index] === true && effects.isSearching && this.#isOutside(state);
+    const isOutside = this.#seesOutside[index] === true && effects.isSearching && this.#isOutside(state);
     const { accesses } = effects;
     effects.pending = isOutside ? undefined : "found";
     const truth = this.#evaluateClaim(this.#claims.invariants[index], this.#invariants[index], state);
     effects.pending = undefined;
-    if (isOutside && effects.accesses > accesses) this.#volatile.add(state);
+    if (this.#hasEffects && effects.accesses > accesses) this.hasVolatileInvariants = true;
     return truth;
-  }
-
-  isVolatile(state: State): boolean {
-    return this.#volatile.has(state);
   }
 
   #isOutside(state: State): boolean {
