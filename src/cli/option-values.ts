@@ -3,6 +3,7 @@ import { type Axis, type Bounds, boundsFrom, type EventBound } from "../core/bas
 import { limits } from "../core/base/limits.js";
 import { constantTwice, malformedConstant } from "../node/errors.js";
 import { MIN_MEMORY } from "../node/free-memory.js";
+import { bytesOf } from "./byte-size.js";
 
 /* The values of options: their parsers and their choices. An invalid value is a usage error. */
 
@@ -85,18 +86,11 @@ export function parseShard(text: string): Shard {
   return { part, parts };
 }
 
-const sizes: ReadonlyMap<string, number> = new Map([
-  ["k", 2 ** 10],
-  ["m", 2 ** 20],
-  ["g", 2 ** 30],
-  ["t", 2 ** 40],
-]);
-
 /** Parses bytes: `300m`, `12g`, `1.5g`. */
 export function parseMemory(text: string): number {
-  const [, amount = "", unit = "?"] = /^([0-9]+(?:\.[0-9]+)?)([kmgt])(?:i?b)?$/i.exec(text) ?? [];
-  const value = Math.floor(Number(amount) * (sizes.get(unit.toLowerCase()) ?? Number.NaN));
-  if (Number.isNaN(value)) throw new InvalidArgumentError("It must be a size such as 300m, 12g or 1.5g.");
+  const [, amount, unit = ""] = /^([0-9]+(?:\.[0-9]+)?)([kmgt])(?:i?b)?$/i.exec(text) ?? [];
+  if (amount === undefined) throw new InvalidArgumentError("It must be a size such as 300m, 12g or 1.5g.");
+  const value = bytesOf(amount, unit);
   if (value < MIN_MEMORY)
     throw new InvalidArgumentError("It must be at least 128m: the process itself needs most of that.");
   if (value > Number.MAX_SAFE_INTEGER) throw new InvalidArgumentError("No machine has that much.");

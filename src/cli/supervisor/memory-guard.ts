@@ -1,3 +1,5 @@
+import { bytesOf } from "../byte-size.js";
+
 const INTERVAL_MS = 10;
 
 /** A share of the limit. Work that can observe the limit itself ends below it. */
@@ -6,14 +8,21 @@ const MAX_USED = 1.06;
 /** By default, V8 lets its heap grow fourfold between two collections. */
 const GROWTH_PERCENT = 15;
 
+/** The last limit among the arguments. It is needed before the command that parses them is loaded. */
+function givenLimit(): number {
+  const args = process.argv.join(" ");
+  const [, amount, unit = ""] = /^.* (?:--memory[ =]|-X?mx)([\d.]+)([kmgt]?)/is.exec(args) ?? [];
+  return amount === undefined ? Number.POSITIVE_INFINITY : bytesOf(amount, unit);
+}
+
 /** True if the arguments of the command limit its memory to less than 400m. */
 export function hasTightMemory(): boolean {
-  return / (--memory[ =]|-Xmx)([1-3]?\d\dm|0\.[1-3]\d*g)/i.test(process.argv.join(" "));
+  return givenLimit() < 400 * 2 ** 20;
 }
 
 /** True if they limit it to less than 150m, of which the process takes most before its search. */
 export function hasTinyMemory(): boolean {
-  return / (--memory[ =]|-Xmx)((1[0-4]|\d)\dm|0\.1([0-4]\d*)?g)/i.test(process.argv.join(" "));
+  return givenLimit() < 150 * 2 ** 20;
 }
 
 /** Watches the resident memory from the main thread, while the command does work that cannot be stopped. */

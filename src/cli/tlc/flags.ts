@@ -1,6 +1,7 @@
 import { delimiter } from "node:path";
 import { quoteForShell } from "../../core/base/advised-command.js";
 import { countCores } from "../../node/free-memory.js";
+import { bytesOf } from "../byte-size.js";
 import { MAX_WORKERS } from "../option-values.js";
 
 export const TRACE_FORMATS = ["json", "tlc", "tla", "tlcplain", "tlcaction", "tlctespec", "dot"] as const;
@@ -232,7 +233,7 @@ function addTraceFile(name: string, file: string, flags: TlcFlags): void {
 function heapSizeOf(word: string): number {
   const [, amount, unit = ""] = /^-x?mx(\d{1,15})([kmgt]?)$/.exec(word.toLowerCase()) ?? [];
   if (amount === undefined) throw new FlagError(`\`${word}\` needs a size, as in \`-Xmx4g\``);
-  return Math.min(Number.MAX_SAFE_INTEGER / 2, Number(amount) * 1024 ** ["", "k", "m", "g", "t"].indexOf(unit));
+  return Math.min(Number.MAX_SAFE_INTEGER / 2, bytesOf(amount, unit));
 }
 
 /** Most properties tune Java or the data structures of TLC. */
