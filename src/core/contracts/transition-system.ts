@@ -149,6 +149,8 @@ export interface TransitionSystem<S> {
   isExitRequested?(): boolean;
   /** True once an invariant has depended on more than its state, so that another visit may give another result. */
   readonly hasVolatileInvariants?: boolean;
+  /** True if a state that is known as inside is now too deep for a constraint, and an invariant may notice that. */
+  isOutsideNow?(state: S): boolean;
   /** True if the reference search must expand the state that it has found last. */
   readonly isNewestFirst?: boolean;
   /** True if it keeps results between states. Its spec then has no effects. */

@@ -100,7 +100,8 @@ export class BreadthFirst<S> {
     const known = this.store.size;
     const id = this.store.add(state, predecessor, branch);
     if (id === known) this.#checkState(state, id);
-    else if (this.store.isOutside(id) && this.counters.end === undefined) this.revisit(state, id, predecessor, branch);
+    else if (this.counters.end === undefined && (this.store.isOutside(id) || this.system.isOutsideNow?.(state)))
+      this.revisit(state, id, predecessor, branch);
     this.#checkStop();
     return this.counters.end === undefined ? id : undefined;
   }

@@ -90,7 +90,7 @@ function hasFixedResult({ target: { name }, args: [key] }: ExprNode<"call">): bo
 
 /** True if it matters when and how often the constraints of a state are evaluated. */
 export function hasVolatileConstraints(machine: Machine): boolean {
-  const { spec, evaluator } = machine;
+  const { spec, evaluator, options } = machine;
   const keysIn = (named: readonly Named[]) =>
     effectsIn(named, machine)
       .filter((call) => !isUnobserved(call))
@@ -98,9 +98,10 @@ export function hasVolatileConstraints(machine: Machine): boolean {
   // An action constraint runs only on steps to states inside.
   if (spec.constraints.length > 0 && keysIn(spec.actionConstraints).some((key) => !STABLE_KEYS.includes(key)))
     return true;
+  // Only a breadth-first search finds a state at its least level first.
+  const isDecidedAtOnce = ({ expr }: Named) => !options.isNewestFirst && levelBoundOf(evaluator, evaluator.term(expr));
   return spec.constraints.some(
-    (each) =>
-      keysIn([each]).some((key) => !CONSTANT_KEYS.includes(key)) && !levelBoundOf(evaluator, evaluator.term(each.expr)),
+    (each) => keysIn([each]).some((key) => !CONSTANT_KEYS.includes(key)) && !isDecidedAtOnce(each),
   );
 }
 

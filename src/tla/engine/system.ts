@@ -10,7 +10,7 @@ import {
 } from "../../core/contracts/transition-system.js";
 import type { Term } from "../evaluate/index.js";
 import { UNSET } from "../values/index.js";
-import { defersConstraints, mayReadCounts, unrepeatableCall } from "./findings.js";
+import { defersConstraints, levelCall, mayReadCounts, unrepeatableCall } from "./findings.js";
 import { identified } from "./identity.js";
 import type { Machine, Predicate } from "./machine.js";
 import { mayDisagreeWithNext, originsOf } from "./origins.js";
@@ -74,6 +74,7 @@ export class TlaSystem implements TransitionSystem<State> {
   #isExcluded = false;
   readonly #countPossible: CountPossible | undefined;
   readonly #hasEffects: boolean;
+  readonly #boundsLevel: boolean;
   /** With effects: the branches so far of the state that the search is expanding. */
   #endings: Ending[] = [];
   /** By invariant: true if it may read a count, which omits a state outside the constraints. */
@@ -86,6 +87,7 @@ export class TlaSystem implements TransitionSystem<State> {
     this.#claims = { invariants, stepInvariants };
     this.#invariants = probedClaims(machine, invariants);
     this.#hasEffects = unrepeatableCall(machine) !== undefined;
+    this.#boundsLevel = levelCall(machine) !== undefined;
     this.isNewestFirst = machine.options.isNewestFirst === true;
     this.#stepInvariants = probedClaims(machine, stepInvariants);
     this.#stateProbes = stateProbesOf(machine, stepInvariants);
@@ -213,6 +215,10 @@ export class TlaSystem implements TransitionSystem<State> {
     effects.pending = undefined;
     if (this.#hasEffects && effects.accesses > accesses) this.hasVolatileInvariants = true;
     return truth;
+  }
+
+  isOutsideNow(state: State): boolean {
+    return this.hasVolatileInvariants && this.#boundsLevel && this.#isOutside(state);
   }
 
   #isOutside(state: State): boolean {

@@ -82,6 +82,17 @@ describe("the results of TLC", () => {
     expect(await summaryOf(config, DEPTH_FIRST, "-workers", "2")).toBe(expected);
   });
 
+  test("depth first, a state beyond a bound on the level is expanded if a shorter path follows", async () => {
+    const body = String.raw`VARIABLE x
+Init == x = 0
+Next == x' \in CASE x = 0 -> {1, 2} [] x = 2 -> {3} [] x = 4 -> {5} [] OTHER -> {4}
+Early == TLCGet("level") < 4
+Inv == x # 5`;
+    const { status, text } = await tlc(write(body, "INIT Init NEXT Next CONSTRAINT Early INVARIANT Inv"), DEPTH_FIRST);
+    expect(status).toBe(12);
+    expect(text).toContain("7 states generated, 5 distinct states found");
+  });
+
   test.each(["JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"])("%s can choose the queue", async (name) => {
     const expected = await summaryOf("Spec", DEPTH_FIRST);
     expect(await summaryOf("Spec")).not.toBe(expected);

@@ -177,6 +177,20 @@ Few == x # 3`;
 });
 
 test.each([
+  ['TLCGet("level") < 4', "fails"],
+  ["TLCGet(1) < 2", "fails"],
+  ['TLCGet("distinct") < 3', "fails"],
+  ['TLCGet("level") < 5', "holds"],
+])("a known state is checked again beyond a bound on the level: %s", async (claim, status) => {
+  const body = String.raw`ASSUME TLCSet(1, 0)
+Init == x = 0
+Next == TLCSet(1, x) /\ x' = (x + 1) % 3
+Early == TLCGet("level") < 4
+Inv == x = 0 => ${claim}`;
+  expect((await checked(body, "INIT Init NEXT Next CONSTRAINT Early INVARIANT Inv")).status).toBe(status);
+});
+
+test.each([
   ["INVARIANT Inv", "TLCGet(1)", 3],
   ["PROPERTY Steps", "TLCGet(1)", 3],
   ["INVARIANT Few", 'TLCGet("distinct")', 1],
