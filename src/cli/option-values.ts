@@ -3,7 +3,7 @@ import { type Axis, type Bounds, boundsFrom, type EventBound } from "../core/bas
 import { limits } from "../core/base/limits.js";
 import { constantTwice, malformedConstant } from "../node/errors.js";
 import { MIN_MEMORY } from "../node/free-memory.js";
-import { bytesOf } from "./byte-size.js";
+import { bytesOf } from "./supervisor/byte-size.js";
 
 /* The values of options: their parsers and their choices. An invalid value is a usage error. */
 

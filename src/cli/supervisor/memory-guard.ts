@@ -1,4 +1,4 @@
-import { bytesOf } from "../byte-size.js";
+import { bytesOf } from "./byte-size.js";
 
 const INTERVAL_MS = 10;
 

@@ -1,8 +1,8 @@
 import { delimiter } from "node:path";
 import { quoteForShell } from "../../core/base/advised-command.js";
 import { countCores } from "../../node/free-memory.js";
-import { bytesOf } from "../byte-size.js";
 import { MAX_WORKERS } from "../option-values.js";
+import { bytesOf } from "../supervisor/byte-size.js";
 
 export const TRACE_FORMATS = ["json", "tlc", "tla", "tlcplain", "tlcaction", "tlctespec", "dot"] as const;
 export type TraceFormat = (typeof TRACE_FORMATS)[number];
